@@ -11,7 +11,7 @@ import minos.text.TextTable;
 
 /**
  * {@code minos doctor --hosts}: shows what each machine supports. With the user's consent, marks
- * them as test machines.
+ * them as test machines; runs use only machines with that mark.
  */
 record HostsCheck(Console console, TextTable table) {
   /** Examines the hosts, and returns whether a run can use all of them. */
@@ -38,17 +38,17 @@ record HostsCheck(Console console, TextTable table) {
   }
 
   private void print(MachineDoctor.Report report) {
-    print(report.host(), "kills, pauses, files", report.whyUnusable());
+    printRow(report.host(), "kills, pauses, files", report.whyUnusable());
     if (report.whyUnusable().isEmpty()) {
-      print(
+      printRow(
           report.host(),
           "mark of a test machine",
           report.isMarked() ? Optional.empty() : Optional.of("add --fix"));
     }
-    report.unavailableReasons().forEach((faults, why) -> print(report.host(), faults, why));
+    report.unavailableReasons().forEach((faults, why) -> printRow(report.host(), faults, why));
   }
 
-  private void print(String host, String feature, Optional<String> missingReason) {
+  private void printRow(String host, String feature, Optional<String> missingReason) {
     console.say(
         table.formatRow(
             missingReason.isEmpty() ? "ok" : "missing",

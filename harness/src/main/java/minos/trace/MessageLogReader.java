@@ -103,7 +103,7 @@ public final class MessageLogReader {
 
   private void add(JsonNode line, Optional<Instant> start) {
     long logNanos = line.path("time").asLong();
-    // A line with "wall" is no message: it relates the log's clock to the wall clock.
+    // A line with "wall" is not a message: it relates the log's clock to the wall clock.
     if (line.has("wall")) {
       start.ifPresent(time -> {
         Instant wall = Instant.parse(line.path("wall").asText());

@@ -103,7 +103,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
-    long afterWrite = 0;
+    long afterWrite = 0; // the number of the disk write that the reply waits for; 0 for none
     if (matched) {
       UnsyncedWrites writes = server.unsyncedWrites();
       long lastNeededWrite = Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index));

@@ -3,10 +3,10 @@ package minos.raft;
 import java.util.function.ToLongFunction;
 
 /**
- * Answers reads without writing to the log (§8, dissertation §6.4). The leader notes its commit
- * index, confirms its leadership with a heartbeat round, and answers once that index is applied.
- * Rounds are numbered, so a late heartbeat reply cannot confirm a newer read. A {@link LeaderLease}
- * makes the round unnecessary.
+ * Answers reads without writing to the log (Raft paper §8, dissertation §6.4). The leader notes its
+ * commit index, confirms its leadership with a heartbeat round, and answers once that index is
+ * applied. Rounds are numbered, so a late heartbeat reply cannot confirm a newer read. A {@link
+ * LeaderLease} makes the round unnecessary.
  */
 record LinearizableReads(ServerState server, RaftRules rules, LogReplication replication) {
 
@@ -42,7 +42,7 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     }
   }
 
-  /** Serves a read from local state without confirmation. Only planted flaws do this. */
+  /** Serves a read from local state without confirmation. Only planted bugs do this. */
   void serveLocally(long request) {
     serve(new PendingReads.Reader.Local(request), server.commitIndex());
   }

@@ -53,7 +53,7 @@ public interface RaftRules
   }
 
   /**
-   * The ballot (term and vote) after a server enters a term; only a new term clears the vote: "Each
+   * The ballot (term and vote) after a server enters a term. Only a new term clears the vote: "Each
    * server will vote for at most one candidate in a given term" (§5.2).
    */
   default TermAndVote ballotIn(long term, TermAndVote current) {
@@ -82,7 +82,8 @@ public interface RaftRules
    * The number of the disk write to wait for before sending a vote: "Persistent state on all
    * servers (Updated on stable storage before responding to RPCs)" (figure 2).
    *
-   * @param ballotWrite the write that holds the vote; 0 if it is durable
+   * @param ballotWrite the number of the write that holds the vote; 0 if the vote is durable
+   *     already
    */
   default long voteLeavesAfter(long ballotWrite) {
     return ballotWrite;

@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The election timeout and the heartbeat interval.
  *
- * @param electionMin the minimum election timeout T; each timeout is random in [T, 2T) (§5.2)
+ * @param electionMin the minimum election timeout T; each timeout is random in [T, 2T) (Raft paper,
+ *     §5.2)
  * @param heartbeat the interval of a leader's heartbeats
  */
 public record RaftTimeouts(Duration electionMin, Duration heartbeat) {

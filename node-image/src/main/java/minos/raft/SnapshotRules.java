@@ -18,8 +18,8 @@ public interface SnapshotRules {
 
   /**
    * Whether snapshots hold client sessions. They must: "In snapshotting, the entire current system
-   * state is written to a snapshot" (§7), and the replies to earlier commands are a part of it
-   * (dissertation §6.3).
+   * state is written to a snapshot" (§7), and the replies to earlier commands are a part of that
+   * state (dissertation §6.3).
    */
   default boolean snapshotHoldsSessions() {
     return true;
@@ -56,7 +56,7 @@ public interface SnapshotRules {
 
   /**
    * Whether a follower needs a snapshot: "This happens when the leader has already discarded the
-   * next log entry that it needs to send" (§7), even if there are no other entries to send.
+   * next log entry that it needs to send" (§7), even if the leader has no newer entries to send.
    *
    * @param base the leader's last compacted index
    */
@@ -65,8 +65,8 @@ public interface SnapshotRules {
   }
 
   /**
-   * Whether chunks are sent again: "Servers retry RPCs if they do not receive a response in a
-   * timely manner" (§5.1).
+   * Whether unacknowledged chunks of a snapshot are sent again: "Servers retry RPCs if they do not
+   * receive a response in a timely manner" (§5.1).
    */
   default boolean retriesChunks() {
     return true;

@@ -35,8 +35,8 @@ record RaftKvImage(Engine engine, StartProgress progress) {
   String ensureBuilt() throws ClusterFailed {
     try {
       String fingerprint = ImageBuildContext.fingerprint();
-      Optional<String> existingId = Images.current(engine, NAME, fingerprint);
-      return existingId.isPresent() ? existingId.get() : build(fingerprint);
+      Optional<String> upToDateId = Images.current(engine, NAME, fingerprint);
+      return upToDateId.isPresent() ? upToDateId.get() : build(fingerprint);
     } catch (IOException e) {
       throw new ClusterFailed("image " + NAME + ": " + e.getMessage(), e);
     }
@@ -53,7 +53,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
     try {
       return buildWith(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
-      // Fall back only if the runtime came with this machine's glibc, which may be the cause.
+      // Fall back only if the build copied this machine's glibc, which may have made it fail.
       if (!hostRuntime.copiesLibraries()) {
         throw e;
       }

@@ -38,7 +38,10 @@ public record Op(
    */
   public static final String CLOCK_OFFSETS = "clock-offsets";
 
-  /** The field in which the nemesis records each change in the set of self-declared leaders. */
+  /**
+   * The name ({@code f}) of the op with which the nemesis records each change in the set of
+   * self-declared leaders.
+   */
   public static final String LEADERS = "leaders";
 
   /** Field of a completion that lists the requests, redirects and raw answers of its operation. */

@@ -50,8 +50,8 @@ public final class Values {
 
   /**
    * Recently used values, by hash. Reads usually return recent writes, so most lookups hit this
-   * array, which fits in the CPU cache. It starts small, since each object may have its own
-   * instance of this class.
+   * array, which fits in the CPU cache. It starts small, since each object of a history may have
+   * its own instance of this class.
    */
   private int[] recent = new int[CAPACITY_MIN];
 
@@ -282,7 +282,8 @@ public final class Values {
     if (table[slot] != NIL) {
       return table[slot];
     }
-    if (2 * (size + 1) > table.length) {
+    boolean wouldBeOverHalfFull = 2 * (size + 1) > table.length;
+    if (wouldBeOverHalfFull) {
       enlargeTable();
       slot = slot(typeTag, content);
     }
@@ -293,7 +294,7 @@ public final class Values {
 
   private int append(byte typeTag, long content) {
     if (size == typeTags.length) {
-      int capacity = size + (size >> 1);
+      int capacity = size + size / 2; // grow by 50 %
       typeTags = Arrays.copyOf(typeTags, capacity);
       contents = Arrays.copyOf(contents, capacity);
     }

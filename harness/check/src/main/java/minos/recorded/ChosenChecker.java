@@ -16,11 +16,13 @@ import minos.recorded.infer.JepsenTest;
 public record ChosenChecker(Checker checker, AssumedModel model, String property) {
 
   /**
-   * Returns the named aggregate check and its strict variant, if any. Adds {@code at-least-once}
-   * for {@code total-queue} if Jepsen's results are missing.
+   * Returns the aggregate check (a Jepsen-style checker, such as {@code set}) with this name, and
+   * its strict variant if it has one. For {@code total-queue}, also returns the check {@code
+   * at-least-once}, unless the test comes with Jepsen's own results.
    */
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
-    // Jepsen's total-queue counts an element as lost even if an indeterminate dequeue may have it.
+    // Jepsen's total-queue counts an element as lost even if a dequeue with an unknown outcome
+    // may have taken it.
     boolean includesAtLeastOnce = check.equals("total-queue") && test.results().isEmpty();
     String strict = check + ":strict";
     Stream<String> names =

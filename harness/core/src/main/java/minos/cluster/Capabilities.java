@@ -11,8 +11,9 @@ import java.util.Set;
  */
 public final class Capabilities {
   /**
-   * Capabilities that need only the operating system. The last four depend on the store, but matter
-   * only together with capabilities outside this set; see {@link Capability#needsHelp}.
+   * Capabilities that need only the operating system. The last four are exceptions: they depend on
+   * the store, but matter only together with {@code DISK_ROT} or {@code MEMBER_ROLES}, which are
+   * not in this set. See {@link Capability#needsHelp}.
    */
   public static final Set<Capability> OS_LEVEL =
       Set.of(

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One server of a cluster, with the faults that it supports. */
+/**
+ * One server of a cluster, with the faults that it supports. Methods throw {@link FaultNotInjected}
+ * if the node does not support them, or if they fail.
+ */
 public interface Node {
   String name();
 
@@ -92,7 +95,8 @@ public interface Node {
    * Blocks a running node's fsyncs until {@link #losePower}, so that several nodes can lose power
    * simultaneously.
    *
-   * @return true if this paused the node; resume it once all nodes are prepared
+   * @return whether the caller must {@link #resume} the node once all nodes are prepared, because
+   *     this method paused it
    */
   default boolean preparePowerLoss() throws FaultNotInjected {
     return false;
@@ -110,8 +114,8 @@ public interface Node {
 
   /**
    * What the server wrote to disk and, while it is down after a power loss, what it lost. This
-   * shows whether disk faults reach the server's data. Empty if they are injected inside the server
-   * process, where they always do.
+   * shows whether disk faults reach the server's data. Empty if disk faults are injected inside the
+   * server process, since those cannot miss its data.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();
@@ -119,7 +123,7 @@ public interface Node {
 
   /**
    * Whether kills and pauses are known to hit the process that clients talk to. False if Minos does
-   * not know the program's ports, since that program may not be the server.
+   * not know the program's ports, since it then cannot tell whether the program is the server.
    */
   default boolean isKnownToServe() {
     return true;

@@ -14,7 +14,7 @@ public interface StartProgress {
    */
   void at(String step, String progress);
 
-  /** Reports a message that should stay visible, unlike a step, which the next may replace. */
+  /** Reports a message that should stay visible, whereas a step may be replaced by the next. */
   default void notice(String what) {
     at(what, "");
   }

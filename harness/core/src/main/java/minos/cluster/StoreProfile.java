@@ -7,8 +7,8 @@ import java.util.Optional;
  * The parts of a store description that runs and checks use. {@link SystemUnderTest#profile}
  * returns them together, so that a new setting needs no new method in that interface.
  *
- * @param logFormat how to parse term, role and commit index from the logs of the first kind of
- *     server that clients talk to
+ * @param logFormat how to parse term, role and commit index from server logs; if clients talk to
+ *     several kinds of servers, this is the format of the first kind
  * @param logLineRules required and forbidden server log lines
  * @param clientTimeout how long clients wait for an answer, if the user set it
  * @param stateRequest how to query a node's local state

@@ -56,8 +56,9 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   /**
    * Starts the live check.
    *
-   * @param isSynchronous whether to check each operation synchronously
-   * @param drainTimeout time limit after the last operation, if not synchronous
+   * @param isSynchronous whether to check each operation on the caller's thread
+   * @param drainTimeout how long {@link #close} waits for the thread to check the remaining
+   *     operations
    * @param onViolation receives the first violation, maybe on another thread
    */
   LiveChecker(
@@ -199,8 +200,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
 
   /**
    * Merges the live verdict into the recorded history's verdict. A live violation overrides
-   * "unknown"; a live "valid" only adds a note to it. A live violation in a history that is found
-   * valid makes the verdict unknown.
+   * "unknown"; a live "valid" only adds a note to "unknown". A live violation in a history that is
+   * found valid makes the verdict unknown.
    */
   Verdict combinedWith(Verdict recorded) {
     boolean hasViolation = violation.isPresent();

@@ -149,7 +149,11 @@ public final class Generators {
     }
   }
 
-  /** {@code isAtStart} holds until this pass yields an operation; an empty pass is the last. */
+  /**
+   * Runs {@code original} again and again, until a pass yields no operation.
+   *
+   * @param isAtStart whether the current pass has yielded no operation yet
+   */
   private record Repeated(Generator original, Generator rest, boolean isAtStart)
       implements Generator {
     @Override

@@ -44,7 +44,7 @@ public final class ScriptInterpreter {
             .formatted(interpreter, script);
   }
 
-  /** Finds the file of a program as Java does: on the PATH of Minos. */
+  /** Finds the file of a program as Java does: on the PATH of the Minos process. */
   static Optional<File> findProgram(String program, File folder) {
     if (program.contains("/")) {
       return Optional.of(resolve(folder, program)).filter(File::isFile);

@@ -48,7 +48,7 @@ public final class LibraryLogProvider implements SLF4JServiceProvider {
 
   @Override
   public String getRequestedApiVersion() {
-    return "2.0.99";
+    return "2.0.99"; // SLF4J's convention for any 2.0.x
   }
 
   @Override

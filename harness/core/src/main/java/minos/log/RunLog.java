@@ -34,7 +34,7 @@ public final class RunLog implements AutoCloseable {
     this.writer = writer;
   }
 
-  /** Begins the log of the run on the calling thread, which must also close it. */
+  /** Opens the log of the calling thread's run. The same thread must close it. */
   public static RunLog open(Path file) throws IOException {
     RunLog log = new RunLog(Files.newBufferedWriter(file));
     THREAD_LOG.set(log);

@@ -39,7 +39,10 @@ public record OptionType<T>(
     COMMA_SEPARATED
   }
 
-  /** A comma outside of double quotes: {@code a="x,y",b=2} has two parts. */
+  /**
+   * A comma outside of double quotes: {@code a="x,y",b=2} has two parts. The lookahead requires an
+   * even number of quotes after the comma.
+   */
   private static final Pattern UNQUOTED_COMMA = Pattern.compile(",(?=([^\"]*\"[^\"]*\")*[^\"]*$)");
 
   /** The key of a node count that names no role. */

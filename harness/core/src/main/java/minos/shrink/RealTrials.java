@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Tries schedules against the user's real programs, where failures depend on timing. A smaller
- * schedule must therefore fail twice. The duration of a generated load depends on the measured mean
- * time to failure (MTTF). A load is generated if the workload draws new operations instead of
- * replaying fixed ones.
+ * schedule must therefore fail twice. A schedule either replays fixed operations, or has a
+ * <em>generated load</em>: the workload draws new operations, for a duration that depends on the
+ * measured mean time to failure (MTTF).
  */
 public final class RealTrials<R> implements Trials {
   /** The number of repeats that measure the failure rate of the smallest run. */
@@ -68,8 +68,8 @@ public final class RealTrials<R> implements Trials {
    * Creates the trials for a recorded failure.
    *
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
-   *     with faults generates new operations, because the recorded ones would miss a different
-   *     leader
+   *     with faults generates new operations, because the recorded ones would go to the wrong node
+   *     if another node becomes leader
    * @param parallelism the maximum number of concurrent runs
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
@@ -103,22 +103,23 @@ public final class RealTrials<R> implements Trials {
           ? List.of()
           : NearestFaults.candidates(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
     }
-    List<Reduction> causes =
+    List<Reduction> reductions =
         new ArrayList<>(ReductionsToContradiction.candidates(smallest.withRecordedOperations()));
     if (!hasReproduced()) {
-      causes.add(new Reduction("the whole run", current));
-      return causes;
+      reductions.add(new Reduction("the whole run", current));
+      return reductions;
     }
     if (current.messageFaults().isEmpty() && keepsOperations) {
-      causes.add(new Reduction("no lost messages", current.withReliableNetwork(List.of())));
-      causes.add(
+      reductions.add(new Reduction("no lost messages", current.withReliableNetwork(List.of())));
+      reductions.add(
           new Reduction(
               "the same lost messages", current.withReliableNetwork(smallest.messageFaults())));
     }
     if (current.generatedLoad().isEmpty()) {
-      causes.removeIf(cause -> RunSchedule.BY_SIZE.compare(cause.schedule(), current) >= 0);
+      reductions.removeIf(
+          reduction -> RunSchedule.BY_SIZE.compare(reduction.schedule(), current) >= 0);
     }
-    return causes;
+    return reductions;
   }
 
   @Override
@@ -142,6 +143,7 @@ public final class RealTrials<R> implements Trials {
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
           new ArrayList<>(runs.run(attempts, /* failuresMax= */ 1, reservedNanos()).failed());
+      // Prefer earlier candidates.
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
@@ -188,8 +190,8 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Accepts a run as the smallest if it fails again. The first failure needs no repeat, since
-   * anything is better than the recorded run.
+   * Accepts a run as the smallest if it fails again. The first trial that fails needs no repeat,
+   * since any trial is better than the recorded run.
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
     CandidateBatches.Batch<R> batch =
@@ -219,8 +221,10 @@ public final class RealTrials<R> implements Trials {
       RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
     return runs.run(
         IntStream.rangeClosed(1, times)
-            .mapToObj(number ->
-                reseed("the same again", schedule, schedule.generatedLoad().isEmpty() ? 0 : number))
+            .mapToObj(number -> {
+              int seedOffset = schedule.generatedLoad().isEmpty() ? 0 : number;
+              return reseed("the same again", schedule, seedOffset);
+            })
             .iterator(),
         failuresMax,
         reserveNanos);

@@ -16,7 +16,10 @@ public final class RealTime implements Time {
   /** Guarded by the lock. */
   private final TimerQueue timers = new TimerQueue();
 
-  /** Whether the loop is waiting, so an earlier task must wake it. Guarded by the lock. */
+  /**
+   * Whether the loop is waiting, and so must be woken if a new task is due before all others.
+   * Guarded by the lock.
+   */
   private boolean asleep;
 
   @Override

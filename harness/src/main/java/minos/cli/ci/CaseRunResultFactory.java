@@ -82,8 +82,8 @@ public final class CaseRunResultFactory {
   }
 
   /**
-   * Whether the store is certainly to blame. It always is for a failed server, but an overloaded
-   * machine may explain other failures, such as a late recovery.
+   * Whether the store is certainly to blame. A failed server always counts against the store. Other
+   * failures, such as a late recovery, count only if the machine was not overloaded.
    */
   private static boolean isStoreToBlame(StoreFailure failure, FinishedRun finished) {
     return failure == StoreFailure.SERVER_FAILED
@@ -138,8 +138,9 @@ public final class CaseRunResultFactory {
               ? "in " + String.join(", ", firstFinding.signature().frames())
               : "with " + firstFinding.signature().describe();
 
+      String escapedDetail = Paint.harmless(detail);
       return new CaseRunResult.Finding(
-          anomaly, Paint.harmless(detail), fingerprint, firstSeen, knownBug, occurrences);
+          anomaly, escapedDetail, fingerprint, firstSeen, knownBug, occurrences);
     }
     boolean isGenericName = anomaly.equals(CheckFindings.DEFAULT_ANOMALY);
     if (isGenericName) {
@@ -212,14 +213,14 @@ public final class CaseRunResultFactory {
   }
 
   private static CaseRunResult.Metrics metrics(RunReport report, List<FaultRecord> faults) {
-    Map<String, Long> recoveryMillis = new TreeMap<>();
+    Map<String, Long> slowestRecoveryMillisByFamily = new TreeMap<>();
     for (FaultPeriod period : report.faultPeriods()) {
       report
           .availability()
           .impactOf(period)
           .nanosToFirstOk()
           .ifPresent(nanos ->
-              recoveryMillis.merge(
+              slowestRecoveryMillisByFamily.merge(
                   period.family(), TimeUnit.NANOSECONDS.toMillis(nanos), Math::max));
     }
     Map<String, Integer> situations = new TreeMap<>();
@@ -238,7 +239,7 @@ public final class CaseRunResultFactory {
         report.statistics().info(),
         p99Micros,
         faultCounts(faults),
-        recoveryMillis,
+        slowestRecoveryMillisByFamily,
         faultGroups(faults, /* untilNanos= */ Long.MAX_VALUE),
         situations);
   }

@@ -54,6 +54,7 @@ public record ResolvedRun(
   /** Resolves the options that the user gave. */
   public static ResolvedRun of(RunDescription userOptions, InstalledExtensions extensions)
       throws BadArguments {
+    // A scenario may name the system, so merge its options before looking the system up.
     RunDescription merged =
         FaultOptions.scenario(userOptions)
             .map(scenario -> scenario.mergeOptions(userOptions))
@@ -156,8 +157,9 @@ public record ResolvedRun(
     BadArguments.unless(
         !system.needsProgram() || !options.get(PROGRAM).isBlank(),
         "--program is missing; --system %s tests %s".formatted(system.name(), system.summary()));
-    for (String name :
-        List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS, PowerLossRule.SETTING)) {
+    List<String> describedStoreSettings =
+        List.of(WorkloadSettings.BALLAST, WorkloadSettings.READS, PowerLossRule.SETTING);
+    for (String name : describedStoreSettings) {
       BadArguments.unless(
           !options.get(SET).containsKey(name)
               || system instanceof DescribedStore
@@ -189,7 +191,7 @@ public record ResolvedRun(
         test.deployment()
             .running(splitCommand(options.get(PROGRAM)))
             .numberedFrom(FirstNodeNumber.choose(system, nodes, selection))
-            .of(system) // adds its roles and variables
+            .of(system) // adds the system's roles and variables
             .on(HostsOption.forNodes(options, world, nodes));
     Isolation isolation =
         system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);

@@ -19,8 +19,8 @@ final class RealTimeCapacity {
   private static final double CPU_LOAD_MAX = 0.7;
 
   /**
-   * The same limit once there are more clusters than processors. Each cluster is then known to need
-   * only part of a processor, so the next one needs less room.
+   * Replaces {@link #CPU_LOAD_MAX} once there are more clusters than processors. Each cluster is
+   * then known to need only part of a processor, so the next one needs less room.
    */
   private static final double LIGHT_CLUSTERS_CPU_LOAD_MAX = 0.85;
 
@@ -28,8 +28,8 @@ final class RealTimeCapacity {
 
   /**
    * A store that needs this many sample intervals to start is slow, and gets only one run per
-   * processor. Such a store, often a JVM, also burns CPU on each restart, and samples between
-   * faults miss that.
+   * processor. Such a store, often a JVM, also burns CPU on each restart, which CPU samples taken
+   * between faults do not show.
    */
   private static final int SLOW_START_SAMPLES = 5;
 
@@ -38,7 +38,7 @@ final class RealTimeCapacity {
   private final LongSupplier clock;
   private long lastSampleNanos;
   private boolean wasSteadyAtLastSample;
-  private int startupSamples;
+  private int samplesDuringStartup;
   private boolean hasStartedQuickly;
 
   /**
@@ -85,19 +85,19 @@ final class RealTimeCapacity {
     boolean hasCapacity =
         canShare && isSampleUsable && load < cpuLoadMax(running) && running < runsMax();
     lastSampleNanos = clock.getAsLong();
-    // An admitted case starts during the next sample.
+    // A case admitted now will be starting during the next sample, which makes that unusable.
     wasSteadyAtLastSample = isSteady && !hasCapacity;
     if (hasCapacity) {
-      startupSamples = 0;
+      samplesDuringStartup = 0;
     }
     return hasCapacity;
   }
 
   private void trackStartupTime(boolean hasStarted) {
     if (hasStarted) {
-      hasStartedQuickly |= startupSamples < SLOW_START_SAMPLES;
+      hasStartedQuickly |= samplesDuringStartup < SLOW_START_SAMPLES;
     } else {
-      startupSamples++;
+      samplesDuringStartup++;
     }
   }
 

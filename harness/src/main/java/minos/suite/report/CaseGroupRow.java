@@ -20,7 +20,7 @@ import minos.suite.SuiteReport;
  * @param casesRun the number of cases that ran
  * @param otherResults counts of the non-passing cases: {@code 1 unknown, 2 not run}
  * @param faults the fault counts, summed over the last attempt of each case
- * @param recoveryMillis the median over all runs of the slowest recovery; empty if none was
+ * @param recoveryMillis the median of the runs' slowest recoveries from a fault; empty if none was
  *     measured
  */
 record CaseGroupRow(

@@ -41,8 +41,8 @@ final class RunningUserProgram implements AutoCloseable {
   private volatile boolean hasTimedOut;
 
   /**
-   * Replaces a buffered reader: {@link BufferedReader#readLine} has no length limit, and reading
-   * single characters is slow.
+   * Buffers standard output. A {@code BufferedReader} would not do: {@link BufferedReader#readLine}
+   * has no length limit, and reading single characters is slow.
    */
   private final char[] buffer = new char[1 << 13];
 

@@ -45,8 +45,8 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private final List<String> toolSidecars;
 
   /**
-   * Removes the tool sidecars at exit. The code that created the nodes does not know about them.
-   * Testcontainers would remove them by their labels, but other code might not.
+   * Removes the tool sidecars at exit, since the containers' owner does not know about the
+   * sidecars. Testcontainers would remove them by their labels, but another owner might not.
    */
   private final Thread shutdownHook = new Thread(this::removeToolSidecars, "minos-docker-exit");
 

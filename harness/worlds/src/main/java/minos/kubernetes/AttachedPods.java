@@ -50,10 +50,10 @@ final class AttachedPods implements PodSource {
   static AttachedPods selectAndCheck(
       String namespace, String selector, int count, Set<Capability> faults)
       throws FaultNotInjected {
-    Kubectl cluster = Kubectl.current();
-    String resolvedNamespace = namespace.isEmpty() ? contextNamespace(cluster) : namespace;
+    Kubectl currentKubectl = Kubectl.current();
+    String resolvedNamespace = namespace.isEmpty() ? contextNamespace(currentKubectl) : namespace;
     AttachedPods pods =
-        new AttachedPods(cluster.withNamespace(resolvedNamespace), selector, faults);
+        new AttachedPods(currentKubectl.withNamespace(resolvedNamespace), selector, faults);
     boolean deletesPods = faults.contains(Capability.POD_DELETION);
     KubernetesRights.forAttachedPods(deletesPods, pods.hasPacketFaults()).require(pods.kubectl);
     List<PodStatus> matchingPods = PodStatus.list(pods.kubectl, selector);
@@ -82,11 +82,11 @@ final class AttachedPods implements PodSource {
   }
 
   /** Finds the context's namespace with a dry run, which prints where it would create an object. */
-  private static String contextNamespace(Kubectl cluster) throws FaultNotInjected {
+  private static String contextNamespace(Kubectl currentKubectl) throws FaultNotInjected {
     String[] dryRun = {
       "create", "configmap", "minos", "--dry-run=client", "--output=jsonpath={.metadata.namespace}"
     };
-    String namespace = cluster.run(/* input= */ "", dryRun).strip();
+    String namespace = currentKubectl.run(/* input= */ "", dryRun).strip();
     return namespace.isEmpty() ? "default" : namespace;
   }
 

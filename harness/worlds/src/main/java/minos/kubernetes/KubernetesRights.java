@@ -13,7 +13,8 @@ import minos.cluster.FaultNotInjected;
 /**
  * The RBAC permissions that Minos needs.
  *
- * @param verbs the verbs for each resource, such as {@code pods/exec} or {@code jobs.batch}
+ * @param verbs maps each resource, such as {@code pods/exec} or {@code jobs.batch}, to the verbs
+ *     needed on it
  */
 public record KubernetesRights(Map<String, List<String>> verbs) {
   private static final List<String> STREAMING_VERBS = List.of("create", "get");
@@ -82,6 +83,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
         .toList();
   }
 
+  /** Turns {@code jobs.batch} into {@code jobs}. */
   private static String withoutGroup(String resource) {
     return resource.replaceFirst("\\..*", "");
   }

@@ -44,7 +44,7 @@ public record PodStatus(JsonNode json) {
    * Why deleting this pod would do lasting damage; empty if it would be recreated with its data.
    */
   Optional<String> whyNotDeletable() {
-    // A Kubernetes Node is no real controller: it owns static pods, and ignores their deletion.
+    // A Kubernetes Node does not count: it owns static pods, and ignores their deletion.
     boolean hasController =
         json.at("/metadata/ownerReferences")
             .valueStream()
@@ -145,6 +145,7 @@ public record PodStatus(JsonNode json) {
                 .strip());
   }
 
+  /** The option or environment variable with which users choose this container's image. */
   private static String imageSetting(String container) {
     return switch (container) {
       case PodManifests.SERVER_CONTAINER -> "--image";

@@ -20,7 +20,7 @@ final class ActiveDisturbance {
    * The maximum queueing delay on a rate-limited link. Beyond it, packets are dropped, as tc does
    * in containers.
    */
-  private static final long WAIT_MAX_NANOS = 400 * NANOS_PER_MS;
+  private static final long QUEUE_DELAY_MAX_NANOS = 400 * NANOS_PER_MS;
 
   private static final int PROBES_PER_LINK = 1000;
 
@@ -100,7 +100,7 @@ final class ActiveDisturbance {
     return delays;
   }
 
-  /** Chooses the links that lose every packet: the first candidate, and the others at random. */
+  /** Chooses the links that lose every packet: the first disturbed link, and others at random. */
   private void chooseHalfOpenLinks(RandomGenerator random) {
     boolean hasChosen = false;
     for (int source = 0; source < nodes.size(); source++) {
@@ -118,7 +118,7 @@ final class ActiveDisturbance {
   private List<Long> enqueue(int source, int target, long nowNanos, long kbitsPerSecond) {
     long transmitNanos = BITS_PER_PACKET * NANOS_PER_MS / kbitsPerSecond; // kbit/s = bit/ms
     long departureNanos = Math.max(nowNanos, busyUntilNanos[source][target]) + transmitNanos;
-    if (departureNanos - nowNanos > WAIT_MAX_NANOS) {
+    if (departureNanos - nowNanos > QUEUE_DELAY_MAX_NANOS) {
       return LOST;
     }
     busyUntilNanos[source][target] = departureNanos;
@@ -129,7 +129,10 @@ final class ActiveDisturbance {
     return random.nextDouble() * PERMILLE < permille;
   }
 
-  /** Sends simulated packets over every link of a copy, to prove the disturbance. */
+  /**
+   * Proves the disturbance by sending test packets over every link. Uses a copy of this object, so
+   * that the real counters and queues stay unchanged.
+   */
   List<String> probe(long nowNanos) throws FaultNotInjected {
     ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
     RandomGenerator random = new SplittableRandom(nowNanos);

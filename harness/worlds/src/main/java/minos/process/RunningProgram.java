@@ -40,7 +40,7 @@ public interface RunningProgram {
     /**
      * Starts the program of a node, and does not wait until it is ready.
      *
-     * @param violations receives violations of its protocol
+     * @param violations receives the program's protocol violations
      */
     RunningProgram launch(String node, ProtocolViolations violations) throws IOException;
 

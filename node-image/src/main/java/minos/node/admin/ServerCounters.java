@@ -66,8 +66,8 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     switch (request) {
       case ClientRequest.Propose ignored -> proposals.add(response, nanos);
       case ClientRequest.Read ignored -> reads.add(response, nanos);
-      case ClientRequest.Administer
-              ignored -> {} // not counted: admin requests are rare and may be slow
+      // Not counted: admin requests are rare and may be slow.
+      case ClientRequest.Administer ignored -> {}
     }
   }
 

@@ -27,7 +27,10 @@ import minos.raft.StorageRules;
 final class SegmentReader {
   private static final int WINDOW_BYTES = 4 << 20;
 
-  /** For comparisons; longer than any window, even one that holds the largest record. */
+  /**
+   * Compared with file contents to find runs of zeros. Longer than any {@link #window}, even one
+   * that holds the largest record.
+   */
   private static final byte[] ZEROS = new byte[LogRecord.MAX_PAYLOAD_BYTES + (1 << 10)];
 
   private final String name;
@@ -75,7 +78,8 @@ final class SegmentReader {
     }
     rebuilder.discardOpenBatch();
     long nonZeroEnd = nonZeroEnd();
-    // Search after the first invalid record for trailers, which have a checksum of their own.
+    // Look for trailers beyond the first invalid record. They can be recognized there, since
+    // they have a checksum of their own.
     for (long offset = position;
         offset < nonZeroEnd && offset + LogRecord.BATCH_END_BYTES <= fileSize;
         offset += LogRecord.ALIGNMENT_BYTES) {
@@ -114,6 +118,7 @@ final class SegmentReader {
           name,
           "the record at offset " + position + " is of kind " + LogRecord.kindCode(window, at));
     }
+    // The rules accept only intact records, unless the server has a planted bug.
     if (kind.isEmpty() || !rules.isRecord(intact)) {
       return false;
     }

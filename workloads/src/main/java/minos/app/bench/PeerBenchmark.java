@@ -32,8 +32,9 @@ import minos.time.RealTime;
 /**
  * Compares Minos with an external checker (the peer) on the same files.
  *
- * @param peerCommand a shell command that exits with 0 for valid and 1 for invalid; empty to
- *     measure only Minos
+ * @param peerCommand a shell command that exits with 0 for valid and 1 for invalid, in which {@code
+ *     {}} stands for the history's file and {@code {model}} for the model's name; empty to measure
+ *     only Minos
  */
 record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private static final int ROUNDS = 3;
@@ -46,9 +47,9 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     Validity run() throws IOException, BadArguments;
   }
 
-  private record Timing(Validity validity, long nanos) {
-    String cells() {
-      return String.format(Locale.ROOT, " %-8s %9.1f", validity, nanos / NANOS_PER_MILLI);
+  private record Timing(Validity validity, long elapsedNanos) {
+    String formatColumns() {
+      return String.format(Locale.ROOT, " %-8s %9.1f", validity, elapsedNanos / NANOS_PER_MILLI);
     }
 
     boolean contradicts(Timing other) {
@@ -126,7 +127,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private String measureRow(String name, Model<?> model, Path file)
       throws IOException, BadArguments {
     Timing minosTiming = measureFastest(() -> checkWithMinos(model, file));
-    String row = "%-60s".formatted(name) + minosTiming.cells();
+    String row = "%-60s".formatted(name) + minosTiming.formatColumns();
     if (peerCommand.isEmpty()) {
       return row;
     }
@@ -134,7 +135,7 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
     Timing peerTiming = measureFastest(() -> checkWithPeer(command, file));
     return row
         + "  "
-        + peerTiming.cells()
+        + peerTiming.formatColumns()
         + (minosTiming.contradicts(peerTiming) ? "   the verdicts differ" : "");
   }
 

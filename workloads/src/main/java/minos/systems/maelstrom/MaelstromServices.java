@@ -19,7 +19,7 @@ final class MaelstromServices {
   private final Map<String, Service> services;
 
   /** The services that have already reported an ignored message. Each reports only once. */
-  private final Set<String> reportedServices = new HashSet<>();
+  private final Set<String> servicesThatReported = new HashSet<>();
 
   /** A service that answers requests of nodes. Called on the event loop of the run only. */
   interface Service {
@@ -70,8 +70,8 @@ final class MaelstromServices {
     JsonNode request = message.path("body");
     Optional<ObjectNode> answer =
         Objects.requireNonNull(services.get(name)).answer(client, request);
-    if (answer.isEmpty() && !reportedServices.contains(name)) {
-      reportedServices.add(name);
+    if (answer.isEmpty() && !servicesThatReported.contains(name)) {
+      servicesThatReported.add(name);
       protocol.addRemark(
           "%s ignored messages of unknown type, first '%s' from %s"
               .formatted(name, request.path("type").asText(), client));

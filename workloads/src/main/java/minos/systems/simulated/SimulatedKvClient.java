@@ -28,7 +28,7 @@ final class SimulatedKvClient implements SimClient {
   private final Map<Long, OperationInProgress> pendingCalls = new HashMap<>();
   private long lastCallId;
 
-  /** The sender of the latest response; each new call resets it. */
+  /** The sender of the latest response; each new call clears it. */
   private Optional<String> answeredBy = Optional.empty();
 
   /**
@@ -97,8 +97,8 @@ final class SimulatedKvClient implements SimClient {
   }
 
   /**
-   * Feeds events to the core, after a tick that updates its clock. Effects run last, since a
-   * completion may start the next operation.
+   * Feeds events to the core, after a tick that updates its clock. The resulting effects run after
+   * all events, since a completion may start the next operation.
    */
   private void step(ClientCore.Event... events) {
     List<ClientCore.Effect> effects = new ArrayList<>();

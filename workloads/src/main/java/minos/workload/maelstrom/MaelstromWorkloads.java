@@ -21,8 +21,8 @@ public final class MaelstromWorkloads {
   private static final Duration CONVERGENCE_PAUSE = Duration.ofSeconds(10);
 
   /**
-   * For this many operations, half are reads. After that, reads become rarer, since each returns
-   * all values.
+   * The number of operations up to which half are reads. After that, reads become rarer, since each
+   * returns all values.
    */
   private static final double READ_TAPER_START = 5000;
 
@@ -139,11 +139,11 @@ public final class MaelstromWorkloads {
     return randomOperations(readsAndUpdates("broadcast")).apply(options);
   }
 
-  /** Draws reads, and {@code f} operations with unique values. */
+  /** Draws reads, and updates named {@code f} with unique values. */
   private static Generators.Draw readsAndUpdates(String f) {
     return (number, seed) -> {
       double readProbability = 0.5 / Math.max(1, number / READ_TAPER_START);
-      return seed.uniform() < readProbability ? READ : new Invocation(f, null, number);
+      return seed.uniform() < readProbability ? READ : new Invocation(f, /* key= */ null, number);
     };
   }
 

@@ -9,7 +9,7 @@ import minos.check.proof.Reason;
 /**
  * Jepsen's {@code set} checker: compares the last completed read with all adds. The read must
  * contain every acknowledged element, even if the add completed during or after the read. Every
- * element read needs a matching add, which may have failed.
+ * element in the read needs a matching add, but a failed add is enough.
  */
 final class SetCheck {
   private static final List<String> OPERATIONS = List.of("add", "read");
@@ -41,18 +41,19 @@ final class SetCheck {
   }
 
   private void checkReads(List<Integer> reads) {
-    int last = reads.getLast();
-    if (history.resultList(last).isEmpty()) {
+    int lastRead = reads.getLast();
+    if (history.resultList(lastRead).isEmpty()) {
       findings.addDoubt(
           Reason.of("Not checked: the last read, %s, found nil.")
-              .formatted(history.describe(last)));
+              .formatted(history.describe(lastRead)));
       return;
     }
-    Set<Object> finalElements = new HashSet<>(history.resultList(last).get());
-    reportLost(last, finalElements);
-    boolean hasUnexpected = reportUnexpected(last, finalElements);
-    List<Integer> unreportedReads = hasUnexpected ? reads.subList(0, reads.size() - 1) : reads;
-    for (int read : unreportedReads) {
+    Set<Object> finalElements = new HashSet<>(history.resultList(lastRead).get());
+    reportLost(lastRead, finalElements);
+    boolean hasUnexpected = reportUnexpected(lastRead, finalElements);
+    // Skip the last read if its unexpected elements were just reported.
+    List<Integer> readsToCheck = hasUnexpected ? reads.subList(0, reads.size() - 1) : reads;
+    for (int read : readsToCheck) {
       additions.checkRead(read, history.resultList(read).orElse(List.of()), findings);
     }
   }

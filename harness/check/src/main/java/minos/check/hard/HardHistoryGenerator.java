@@ -24,8 +24,11 @@ public final class HardHistoryGenerator {
   private static final double SLOW_PROBABILITY = 0.02;
   private static final double SLOW_FACTOR = 10;
   private static final double TIMEOUT_MILLIS = 5;
+
+  /** A crashed operation takes effect after the usual delay times one of these factors. */
   private static final int[] LATE_EFFECT_FACTORS = {1, 1, 3, 10, 30};
-  private static final int START_POINTS = 10;
+
+  private static final int FALSIFICATION_START_POINTS = 10;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final HistoryShape shape;
@@ -86,8 +89,8 @@ public final class HardHistoryGenerator {
    * falsified.
    */
   private static long findFirstFalsifiable(HistoryShape shape) {
-    for (int startPoint = START_POINTS - 1; startPoint >= 0; startPoint--) {
-      long from = (long) shape.operations() * startPoint / START_POINTS;
+    for (int startPoint = FALSIFICATION_START_POINTS - 1; startPoint >= 0; startPoint--) {
+      long from = (long) shape.operations() * startPoint / FALSIFICATION_START_POINTS;
       HardHistoryGenerator trial = new HardHistoryGenerator(shape, /* sink= */ op -> {}, from);
       trial.run();
       if (trial.hasFalsified) {

@@ -3,10 +3,11 @@ package minos.check.hard;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a lock with fencing tokens. The holder releases the lock; if the holder crashed, any
- * process may. A release fails if the lock has changed hands in the meantime. In a {@code
- * NAMED_LOCK} history, a release has the token as its argument, if some process knows it. A crashed
- * acquire's token becomes known only through a read.
+ * Simulates a lock with fencing tokens. The holder releases the lock; if one of the holder's
+ * operations crashed (ended with an unknown outcome), any process may. A release fails if the lock
+ * has changed hands in the meantime. In a {@code NAMED_LOCK} history, a release has the token as
+ * its argument, if some process knows it. A crashed acquire's token becomes known only through a
+ * read.
  */
 final class SimulatedLock extends SimulatedObject {
   private static final int NO_HOLDER = -1;

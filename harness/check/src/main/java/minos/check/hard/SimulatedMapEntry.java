@@ -13,7 +13,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   /** The recent puts, oldest first. */
   private final ArrayDeque<CompletedPut> completedPuts = new ArrayDeque<>();
 
-  /** The latest invocation among all puts and deletes that have returned. */
+  /** The history index of the latest invocation among the puts and deletes that have returned. */
   private long lastWriteInvocation = -1;
 
   private record CompletedPut(Object value, long returnedAt) {}

@@ -89,6 +89,7 @@ sealed interface ObjectAlgorithm {
         : new Search(registerCalls.searchInput());
   }
 
+  /** The search input for a model that uses etcd's revisions to guide the search. */
   private static SearchInput guidedInput(CallsByObject callsByObject, int key) {
     List<Call> calls =
         Arrays.stream(callsByObject.searchInput(key).calls().op())

@@ -34,10 +34,12 @@ final class CsvWriter implements OpWriter {
   @Override
   public String line(Op op) throws NotRepresentableException {
     for (String name : op.extra().keySet()) {
-      if (name.isBlank()
-          || !name.strip().equals(name)
-          || CsvSyntax.isQuotedFormula(name)
-          || CsvSyntax.COLUMNS.contains(name.toLowerCase(Locale.ROOT))) {
+      boolean wouldBeMisread =
+          name.isBlank()
+              || !name.strip().equals(name)
+              || CsvSyntax.isQuotedFormula(name)
+              || CsvSyntax.COLUMNS.contains(name.toLowerCase(Locale.ROOT));
+      if (wouldBeMisread) {
         throw new NotRepresentableException(op, "CSV cannot have a column named '" + name + "'");
       }
     }

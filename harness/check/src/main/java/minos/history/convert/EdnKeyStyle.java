@@ -19,6 +19,7 @@ enum EdnKeyStyle {
 
   static EdnKeyStyle of(Columns columns) {
     if (!hasKeys(columns)) {
+      // Without a :key field, a parser could mistake values that are pairs for [key value].
       return columns.looksLikeTuples() ? FIELDS : NONE;
     }
     boolean areKeysValid =
@@ -54,7 +55,8 @@ enum EdnKeyStyle {
    * {@code [old new]}.
    */
   private static boolean isCasWithoutPair(Columns columns, int operation) {
-    return columns.fAt(columns.f(operation)).equals("cas")
+    String operationName = columns.fAt(columns.f(operation));
+    return operationName.equals("cas")
         && !(columns.values().get(columns.argument(operation)) instanceof List<?> pair
             && pair.size() == 2);
   }

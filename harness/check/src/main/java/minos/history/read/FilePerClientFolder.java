@@ -20,7 +20,7 @@ import minos.history.read.session.CobraLogReader;
  */
 public final class FilePerClientFolder {
   private static final String ETCD_REPORT_FILE = "operations.json";
-  private static final String CLIENT_REGEX = "client-\\d+";
+  private static final String CLIENT_FOLDER_REGEX = "client-\\d+";
   private static final String LOG_SUFFIX = ".log";
   private static final int PEEK_BYTES = 1 << 16;
 
@@ -30,9 +30,9 @@ public final class FilePerClientFolder {
   public static List<Path> clientFiles(Path folder) throws IOException {
     try (Stream<Path> contents = Files.list(folder)) {
       List<Path> paths = contents.sorted().toList();
-      List<Path> reports =
+      List<Path> etcdReports =
           paths.stream()
-              .filter(client -> client.getFileName().toString().matches(CLIENT_REGEX))
+              .filter(client -> client.getFileName().toString().matches(CLIENT_FOLDER_REGEX))
               .map(client -> client.resolve(ETCD_REPORT_FILE))
               .filter(Files::isRegularFile)
               .toList();
@@ -41,8 +41,8 @@ public final class FilePerClientFolder {
               .filter(log ->
                   log.getFileName().toString().endsWith(LOG_SUFFIX) && Files.isRegularFile(log))
               .toList();
-      if (!reports.isEmpty()) {
-        return reports;
+      if (!etcdReports.isEmpty()) {
+        return etcdReports;
       }
       return areCobraLogs(logs) ? logs : List.of();
     }
@@ -81,7 +81,7 @@ public final class FilePerClientFolder {
     boolean isEtcdReport =
         path.endsWith(ETCD_REPORT_FILE)
             && grandparent != null
-            && folder.getFileName().toString().matches(CLIENT_REGEX);
+            && folder.getFileName().toString().matches(CLIENT_FOLDER_REGEX);
     if (!isEtcdReport && !path.toString().endsWith(LOG_SUFFIX)) {
       return Optional.empty();
     }

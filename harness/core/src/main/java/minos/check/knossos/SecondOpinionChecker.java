@@ -55,12 +55,11 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
 
   /** How the model interprets a read that returned null; Knossos has to do the same. */
   private static NilReads nilReads(Model<?> model) {
-    return model instanceof OneValue register && !register.nilIsFound()
-        ? NilReads.ANY
-        : NilReads.ABSENT;
+    boolean nilMatchesAnyValue = model instanceof OneValue register && !register.nilIsFound();
+    return nilMatchesAnyValue ? NilReads.ANY : NilReads.ABSENT;
   }
 
-  /** Whether another JVM can create the model from its name alone. */
+  /** Whether the JVM that runs Knossos can create the model from its name alone. */
   private static boolean isBuiltIn(Model<?> model) {
     return Models.named(model.name())
         .filter(builtIn -> builtIn.getClass().equals(model.getClass()))

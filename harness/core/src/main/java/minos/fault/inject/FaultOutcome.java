@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the affected nodes and any per-node changes, for the history
  * @param evidence the observations, even after a partial failure
  * @param errors what failed
+ * @param exposure whether the fault was effective, and whether clients could observe it
  * @param disprovesFault whether healing revealed that the fault had no effect
  */
 record FaultOutcome(
@@ -106,7 +107,7 @@ record FaultOutcome(
   /**
    * Creates the outcome of a fault that could not hit any node.
    *
-   * @param why at least one line
+   * @param why the reasons, which become the evidence; must not be empty
    */
   static FaultOutcome notApplicable(List<String> why) {
     return new FaultOutcome(FaultValue.Nodes.EMPTY, /* evidence= */ why, /* errors= */ List.of());

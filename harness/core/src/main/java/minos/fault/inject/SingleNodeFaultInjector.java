@@ -21,7 +21,7 @@ interface SingleNodeFaultInjector {
   /**
    * Heals the fault. Idempotent.
    *
-   * @param stillFaulty other nodes that keep such a fault, or that must stay down
+   * @param stillFaulty other nodes on which this kind of fault stays active, or that must stay down
    * @return evidence that it is healed
    */
   List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected;

@@ -10,7 +10,11 @@ import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.generate.Seed;
 
-/** Draws the fault types for one {@link DenseRound}; untested types come first. */
+/**
+ * Draws the fault types for one round of {@code --fault-schedule dense} (a {@link DenseRound}).
+ * Untested types are drawn first. Drawing a type counts as testing its whole family (the types that
+ * are healed together).
+ */
 final class DenseFaults {
 
   private final List<FaultType> types;
@@ -67,8 +71,8 @@ final class DenseFaults {
   }
 
   /**
-   * Avoids faults that the store detects only by timeout: no pauses, and partitions reset
-   * connections. Does nothing while a pause or partition is untested.
+   * Avoids faults that the store detects only by timeout: removes pauses, and uses only partitions
+   * that reset connections. Does nothing while a pause or partition is untested.
    */
   void avoidSilentOutages() {
     Predicate<FaultType> isPause = type -> type.family() == Fault.Family.PAUSE;

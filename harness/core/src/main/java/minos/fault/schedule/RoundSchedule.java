@@ -10,6 +10,9 @@ import minos.model.Next;
  * Runs rounds of faults in sequence, drawing each when the previous round ends. A round is a list
  * of steps: waits, and actions that inject or heal. Every {@link SchedulePattern} uses this
  * schedule. A parameter {@code nanos} is the current time.
+ *
+ * @param electionTime how long the store takes to elect a leader; the unit of many waits
+ * @param view what the run has observed of the store so far
  */
 record RoundSchedule(
     Rounds rounds, ElectionTime electionTime, RoundPosition position, StoreView view)
@@ -83,10 +86,10 @@ record RoundSchedule(
     };
   }
 
-  private Next waitUntil(long end, long nanos) {
-    return nanos < end
-        ? new Next.WaitForTime(end, this)
-        : withPosition(position.afterWait(Optional.empty())).next(nanos);
+  private Next waitUntil(long endNanos, long nanos) {
+    return nanos < endNanos
+        ? new Next.WaitForTime(endNanos, this)
+        : withPosition(position.afterWait(/* event= */ Optional.empty())).next(nanos);
   }
 
   /**
@@ -115,11 +118,13 @@ record RoundSchedule(
     if (!occurred && nanos < deadline) {
       return new Next.WaitForEvent(await.event(), deadline, this);
     }
-    if (!occurred && await.purpose() == RoundStep.Purpose.MAJORITY && view.hasConnectedLeader()) {
+    boolean hasMajorityStalled = !occurred && await.purpose() == RoundStep.Purpose.MAJORITY;
+    if (hasMajorityStalled && view.hasConnectedLeader()) {
       // The leader may be stuck. The next faults would replace it and hide that, so heal first.
       return withPosition(position.withActiveFaultsHealedFirst()).next(nanos);
     }
     if (occurred && waits.isSlowRecovery(await, nanos)) {
+      // Leave the only server up for as long as its recovery took, or it would mostly be down.
       return withPosition(position.withCurrentStep(new RoundStep.Sleep(nanos - waits.startNanos())))
           .next(nanos);
     }

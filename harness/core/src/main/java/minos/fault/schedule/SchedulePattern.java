@@ -206,9 +206,7 @@ public enum SchedulePattern {
    */
   private static Round combinedRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(kinds));
-    chosen.sort(
-        Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL)
-            .thenComparing(kind -> !needsServingNode(kind.family())));
+    chosen.sort(killsLast().thenComparing(kind -> !needsServingNode(kind.family())));
     return overlappingRound(chosen, pace, seed);
   }
 
@@ -219,8 +217,12 @@ public enum SchedulePattern {
         families.stream().map(family -> family.get(roundIndex % family.size())).toList();
     int size = 1 + seed.child("size").below(onePerFamily.size());
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(onePerFamily).subList(0, size));
-    chosen.sort(Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL));
+    chosen.sort(killsLast());
     return overlappingRound(chosen, pace, seed);
+  }
+
+  private static Comparator<NamedFaults> killsLast() {
+    return Comparator.comparing(kind -> kind.family() == Fault.Family.KILL);
   }
 
   private static boolean needsServingNode(Fault.Family family) {
@@ -230,6 +232,7 @@ public enum SchedulePattern {
   /** Starts the faults in sequence, so that all overlap for a while; their families must differ. */
   static Round overlappingRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    // All faults start within the first half of the duration.
     long startGapNanos = duration / (2L * kinds.size());
     List<Step> steps = new ArrayList<>();
     Seed subSeed = seed.child("faults");
@@ -258,8 +261,8 @@ public enum SchedulePattern {
   }
 
   /**
-   * Draws a round with the next fault kind and up to two others. Their families differ, since a
-   * heal ends a whole family.
+   * Draws a round with the next fault kind and up to two others. Their families differ, since
+   * healing ends all faults of a family.
    */
   private static Round staggeredRound(
       int roundIndex, List<NamedFaults> kinds, Pace pace, Seed seed) {

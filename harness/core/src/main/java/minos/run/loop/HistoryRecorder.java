@@ -29,7 +29,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private final Time time;
   private final long startNanos;
   private final Consumer<Op> sink;
-  private final Map<String, Tally> talliesByF = new TreeMap<>();
+  private final Map<String, Tally> talliesByOperationName = new TreeMap<>();
   private final Tally total = new Tally();
   private final FaultObserver observer;
   private final Map<String, Coverage.Successes> successesByNode = new HashMap<>();
@@ -129,7 +129,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   RunResult.Operations operationStats(Coverage coverage) {
     var stats =
         new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
-    talliesByF.forEach((f, tally) -> {
+    talliesByOperationName.forEach((f, tally) -> {
       stats.counts().put(f, tally.counts());
       tally.firstError.ifPresent(error -> stats.errors().put(f, error));
       stats.latencies().put(f, tally.latency);
@@ -138,7 +138,8 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   /**
-   * Marks the run as failed. A caller may swallow the exception, so it is remembered.
+   * Marks the run as failed. A caller may swallow the exception, so it is kept for {@link
+   * #throwIfFailed}.
    *
    * @return the exception, to be thrown
    */
@@ -185,7 +186,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   private Tally tally(String f) {
-    return talliesByF.computeIfAbsent(f, any -> new Tally());
+    return talliesByOperationName.computeIfAbsent(f, any -> new Tally());
   }
 
   private static final class Tally {

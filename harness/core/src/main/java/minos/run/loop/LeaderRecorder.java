@@ -14,8 +14,8 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Polls the nodes for the leader, for the run's status. Also records it in the history, unless the
- * nodes report it themselves.
+ * Polls the nodes for the leader, for the run's status. Also records leader changes in the history,
+ * unless the nodes report those themselves.
  */
 final class LeaderRecorder {
   /**
@@ -154,7 +154,8 @@ final class LeaderRecorder {
     if (hasChanged) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
-    // Not an election if a stale leader tops the list only because its successor stopped.
+    // The first leader has the highest term. If it was listed before, it is not newly elected:
+    // a stale leader also becomes the first when its successor stops.
     boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
     leaders = reportedLeaders;
     if (!reportedLeaders.isEmpty()) {

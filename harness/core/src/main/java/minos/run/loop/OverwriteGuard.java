@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps clients from overwriting the evidence of a lost write. A recovering store may accept writes
- * before reads, which would overwrite every register before it is read. So once healing starts,
- * writes to the last written register become reads, until a read succeeds.
+ * earlier than it serves reads. Clients would then overwrite every register before anyone has read
+ * it. So once healing starts, writes to the last written register become reads, until a read
+ * succeeds.
  */
 final class OverwriteGuard {
   /** Operations that replace the state of an object unconditionally. */
@@ -62,7 +63,8 @@ final class OverwriteGuard {
       readByKey.computeIfAbsent(
           key, any -> NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(invocation)));
     }
-    if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedAtNanos) {
+    boolean beganAfterHealing = invocation.time() >= healedAtNanos;
+    if (effect.reads() && key.equals(guardedKey) && beganAfterHealing) {
       guardedKey = null;
     }
   }

@@ -6,8 +6,8 @@ import minos.fault.schedule.StoreView;
 
 /**
  * Marks the leader's system calls as routine, from an acknowledged write until the next fault
- * begins or ends. That tells them from the rarer calls of an election, catch-up or recovery. See
- * {@link minos.cluster.SystemCalls#setSteadyLeader}.
+ * begins or ends. This distinguishes them from the rarer system calls of an election, catch-up or
+ * recovery. See {@link minos.cluster.SystemCalls#setSteadyLeader}.
  */
 final class SteadyLeaderTracker {
   private static final String NO_NODE = "";

@@ -18,8 +18,8 @@ record TraceLanes(List<String> names, double left, double width) {
   private static final double WIDTH_MAX = 140;
 
   /**
-   * The distance of a client's bars from the right edge of its lane; labels are to the left of the
-   * bars.
+   * The distance of a client's bars (one for each operation) from the right edge of its lane;
+   * labels are to the left of the bars.
    */
   private static final double CLIENT_BAR_INSET = 16;
 

@@ -20,8 +20,8 @@ record EtcdRevisionRequests(String prefix) {
   /**
    * Builds a range request.
    *
-   * @param range either one key, or at most {@code "limit"} keys from {@code "from"} (inclusive) to
-   *     {@code "to"} (exclusive)
+   * @param range selects either one {@code "key"}, or at most {@code "limit"} keys from {@code
+   *     "from"} (inclusive) to {@code "to"} (exclusive)
    */
   ObjectNode rangeRequest(JsonNode range) {
     if (range.has("key")) {

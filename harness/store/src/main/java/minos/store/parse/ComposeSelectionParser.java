@@ -107,8 +107,8 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
   }
 
   /**
-   * Returns one service instance per node. The count defaults to the file's replicas. A single
-   * service scales to any requested count.
+   * Returns one service instance per node. Each service has as many instances as the compose file
+   * gives it replicas. If there is only one service, it scales to the requested count instead.
    *
    * @return fewer than requested if several services have too few replicas
    */
@@ -124,7 +124,7 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
         .toList();
   }
 
-  /** The names of the services that Compose would start besides these. */
+  /** The names of the services that Compose would start, but that are not in {@code chosen}. */
   List<String> unselectedServices(Collection<ComposeService> chosen) {
     Set<String> names = chosen.stream().map(ComposeService::name).collect(Collectors.toSet());
     return composeFile.stream()

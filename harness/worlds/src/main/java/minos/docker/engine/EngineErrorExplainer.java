@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.text.MinosCommandName;
 
-/** Explains errors of an engine to users. */
+/** Explains errors of the Docker engine to users. */
 public final class EngineErrorExplainer {
   /** Matches {@code failed to create task: ... exec: "etcd": executable file not found}. */
   private static final Pattern NO_PROGRAM =

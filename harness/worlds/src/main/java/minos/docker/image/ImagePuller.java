@@ -32,7 +32,7 @@ public final class ImagePuller {
    */
   public static Optional<String> whyCannotPull(Engine engine, String image) {
     PullCallback silentCallback = new PullCallback(/* step= */ "", StartProgress.NONE);
-    return pull(engine, image, silentCallback, /* limit= */ Duration.ZERO);
+    return pull(engine, image, silentCallback, /* timeLimit= */ Duration.ZERO);
   }
 
   /**
@@ -61,14 +61,14 @@ public final class ImagePuller {
    * any.
    */
   private static Optional<String> pull(
-      Engine engine, String image, PullCallback callback, Duration limit) {
+      Engine engine, String image, PullCallback callback, Duration timeLimit) {
     try (callback) {
       engine.client().pullImageCmd(image).exec(callback);
       if (!callback.firstResponse.await(REGISTRY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return Optional.of("no registry responds within " + REGISTRY_TIMEOUT.toSeconds() + " s");
       }
       // Throws the engine's error, even if it arrived before the wait.
-      boolean ignored = callback.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+      boolean ignored = callback.awaitCompletion(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -53,7 +53,7 @@ public final class IpAddressPreserver {
     // Docker's default network, "bridge", is the last choice.
     this.network =
         sharedNetworks.stream()
-            .min(Comparator.comparing("bridge"::equals))
+            .min(Comparator.comparing("bridge"::equals)) // false sorts before true
             .orElseThrow(() ->
                 new ClusterFailed(
                     "the containers have no network in common; call withNetwork with the same"

@@ -34,7 +34,8 @@ public final class NodeShell {
         mayUseNsenter
             && "root".equals(System.getProperty("user.name"))
             && LocalProgram.find("nsenter").isPresent();
-    this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t"); // a pid follows
+    // Enters the mount and network namespaces of a process, whose pid run() appends.
+    this.nsenter = realTimePrefix().withArguments("nsenter", "-m", "-n", "-t");
   }
 
   /**

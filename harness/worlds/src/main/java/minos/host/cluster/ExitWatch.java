@@ -25,7 +25,7 @@ final class ExitWatch {
   private volatile boolean allGone;
 
   /**
-   * Does not start polling yet.
+   * Creates the watch; {@link #schedulePoll} starts it.
    *
    * @param shouldRestart selects the nodes to restart if they have exited
    */
@@ -53,12 +53,12 @@ final class ExitWatch {
    * Restarts exited nodes where allowed, and returns whether all nodes have exited and stay down.
    */
   private boolean poll() {
-    boolean areGone = true;
+    boolean allStayDown = true;
     for (HostNode node : nodes) {
       boolean staysDown = !closed && staysDownOrRestart(node);
-      areGone &= staysDown;
+      allStayDown &= staysDown;
     }
-    return areGone;
+    return allStayDown;
   }
 
   /** Returns true if the node has exited and may not restart; restarts it if it may. */
@@ -78,7 +78,7 @@ final class ExitWatch {
   }
 
   private void onPollResult(Attempt<Boolean> result) {
-    if (result instanceof Attempt.Succeeded<Boolean>(Boolean areGone) && areGone) {
+    if (result instanceof Attempt.Succeeded<Boolean>(Boolean allStayDown) && allStayDown) {
       allGone = true;
     }
     if (!closed && !allGone) {

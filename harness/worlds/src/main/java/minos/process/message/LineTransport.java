@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
-/** Sends each message as a line on standard input, and reads lines from standard output. */
+/** Exchanges messages with a program as lines on its standard input and output. */
 final class LineTransport implements MessageTransport {
   private static final int QUEUE_CAPACITY = 100_000;
 
   private final MessageListener listener;
 
   /**
-   * Messages for the writer thread, so that the event loop does not write; an empty element marks
-   * the end.
+   * Messages for the writer thread, so that the event loop never blocks on a write; an empty
+   * element marks the end.
    */
   private final BlockingQueue<Optional<ObjectNode>> sendQueue =
       new ArrayBlockingQueue<>(QUEUE_CAPACITY);

@@ -204,7 +204,7 @@ final class RelayedStream {
     if (isDelivered && !trySend(chunk.bytes)) {
       // The receiver has closed. Deliver its remaining data before forwarding the reset.
       from.drained.countDown();
-      boolean unused = to.drained.await(DRAIN_SECONDS, TimeUnit.SECONDS);
+      boolean unusedHasDrained = to.drained.await(DRAIN_SECONDS, TimeUnit.SECONDS);
       return false;
     }
     return isDelivered;

@@ -49,11 +49,12 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long {@link #requireNoBypass} trusts its last success; it is too slow to repeat for every
-   * fault.
+   * How long {@link #requireNoBypass} trusts its last success; that check is too slow to repeat for
+   * every fault.
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
+  /** Uniform between 200 and 400 ms. */
   private static final DelayDistribution RETRANSMIT_DELAY =
       new DelayDistribution(200_000_000, 400_000_000, /* tailProbability= */ 0, 400_000_000);
 
@@ -79,7 +80,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private final Condition faultsChanged = lock.newCondition();
   private final FaultyLinks links;
   private final Map<String, SplittableRandom> randomByLink = new HashMap<>();
-  private Optional<Trouble> packetFault = Optional.empty();
+  private Optional<Trouble> packetFaultType = Optional.empty();
   private CountDownLatch holdLatch = new CountDownLatch(1);
   private boolean partitionDiscardsData;
   private volatile boolean closed;
@@ -123,8 +124,9 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   /**
-   * Makes the sender's relay ports accept or refuse connections as the sender now does. The
-   * forwarded data may tell a peer that the sender has opened a port or exited.
+   * Updates the relay ports that lead to the sender, so that they accept or refuse connections as
+   * the sender now does. This must precede forwarding, since the data may tell a peer that the
+   * sender has opened a port or exited.
    */
   void beforeForwarding(int source, boolean isEof) {
     if (source == PartitionPacketFilter.CLIENTS) {
@@ -144,8 +146,8 @@ final class TcpRelay implements Network, AutoCloseable {
     Socket server = null;
     try {
       caller.setTcpNoDelay(true);
-      // Connect before identifying the caller: that is expensive, and would be wasted on the
-      // frequent attempts to reach a dead peer.
+      // Connect before identifying the caller. Identifying is expensive, and would be wasted on
+      // the frequent attempts to reach a dead peer.
       if (!isPartitioned) {
         server = connectToServer(serverLocation, callerAddress, port);
       }
@@ -218,19 +220,19 @@ final class TcpRelay implements Network, AutoCloseable {
     lock.lock();
     try {
       boolean isDropCounted = false;
-      boolean isLost = false;
+      boolean wasDataDiscarded = false;
       while (!closed && !links.isOpen(source, target)) {
         if (!isDropCounted) {
           links.countDropped(source, target);
           isDropCounted = true;
         }
-        isLost |= partitionDiscardsData;
+        wasDataDiscarded |= partitionDiscardsData;
         if (links.sendsResets()) {
           return false;
         }
         faultsChanged.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
       }
-      return !closed && !isLost;
+      return !closed && !wasDataDiscarded;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -284,7 +286,7 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   private boolean packetFaultIs(Trouble type) {
-    return packetFault.equals(Optional.of(type));
+    return packetFaultType.equals(Optional.of(type));
   }
 
   /** Refuses a fault if some connections between nodes bypass the relay. */
@@ -340,7 +342,7 @@ final class TcpRelay implements Network, AutoCloseable {
           partitionDiscardsData = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
-    // Check after the cut, which may have to follow an event closely: the check takes 20 ms.
+    // This check takes 20 ms, so it comes last: the cut may have to follow an event at once.
     requireNoBypass();
     return evidence;
   }
@@ -352,13 +354,14 @@ final class TcpRelay implements Network, AutoCloseable {
     return evidence;
   }
 
+  /** Starts a packet fault, such as loss or delay; {@link #calm} ends it. */
   @Override
   public Evidence disturb(Disturbance fault) throws FaultNotInjected {
     awaitFirstConnection();
     requireNoBypass();
     hasPacketFault = true;
     return changeFaultsAndSignal(() -> {
-      packetFault = Optional.of(fault.trouble());
+      packetFaultType = Optional.of(fault.trouble());
       return links.disturb(fault);
     });
   }

@@ -36,7 +36,10 @@ final class MemberVerbs {
 
   private static final int TRANSFER_RETRIES_MAX = 4;
 
-  /** Shorter than the timeout of a call, so a call that found no leader is not repeated. */
+  /**
+   * How long a transfer is retried. This is shorter than the timeout of a call, so a call that
+   * timed out without finding a leader is not repeated.
+   */
   private static final Duration TRANSFER_RETRY_TIME = Duration.ofSeconds(5);
 
   private MemberVerbs() {}
@@ -99,13 +102,16 @@ final class MemberVerbs {
       case "remove" -> {
         requireUsage(nodes.size() == 1, REMOVE_USAGE);
         yield applyChange(
-            session, removal(session, nodes), /* newServers= */ List.of(), MembershipChange::add);
+            session,
+            removalOf(session, nodes.getFirst()),
+            /* newServers= */ List.of(),
+            MembershipChange::add);
       }
       case "replace" -> {
         requireUsage(nodes.size() >= 2, REPLACE_USAGE);
         yield applyChange(
             session,
-            removal(session, nodes),
+            removalOf(session, nodes.getFirst()),
             parseNewServers(nodes.subList(1, nodes.size())),
             MembershipChange::add);
       }
@@ -116,13 +122,10 @@ final class MemberVerbs {
     };
   }
 
-  /**
-   * The change that removes the first of the nodes. Rejects unknown names, which the cluster would
-   * ignore.
-   */
-  private static MembershipChange removal(ShellSession session, List<String> nodes)
+  /** The change that removes a node. Rejects unknown names, which the cluster would ignore. */
+  private static MembershipChange removalOf(ShellSession session, String node)
       throws ClusterFailed {
-    return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, nodes.getFirst()));
+    return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, node));
   }
 
   private static List<JoiningServer> parseNewServers(List<String> arguments) {
@@ -152,7 +155,7 @@ final class MemberVerbs {
   }
 
   /**
-   * Starts new servers before the change, and stops them again if it is rejected.
+   * Starts new servers before the change, and stops them again if the change is rejected.
    *
    * @param addition creates the change that adds one of {@code newServers}, from its name and
    *     address

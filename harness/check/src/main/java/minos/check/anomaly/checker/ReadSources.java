@@ -23,7 +23,10 @@ final class ReadSources {
    */
   static final int NONE = -2;
 
-  /** The version of an append that nobody read. */
+  private static final int NO_STEP = -2;
+  private static final int NO_TRANSACTION = -2;
+
+  /** The {@link #version} of an append that nobody read. */
   static final int UNREAD = Integer.MAX_VALUE;
 
   private final Transactions transactions;
@@ -42,7 +45,7 @@ final class ReadSources {
   /** The transactions that committed, or whose writes were read. */
   private final BitSet tookEffect = new BitSet();
 
-  /** For each value, the step that wrote it to the current key. Other entries are stale. */
+  /** For each value, the step that wrote it to the current key. Stale if no step did. */
   private final int[] writeByValue;
 
   private boolean isWellFormed = true;
@@ -84,7 +87,7 @@ final class ReadSources {
     for (int element : elements) {
       int append = resolveWrite(key, element);
       // Each element must have been appended, and may occur only once.
-      isWellFormed &= append != NONE && versions[append] == UNREAD;
+      isWellFormed &= append != NO_STEP && versions[append] == UNREAD;
       if (isWellFormed) {
         versions[append] = nextVersion;
         appends[nextVersion++] = append;
@@ -95,13 +98,13 @@ final class ReadSources {
 
   /**
    * Returns the step that wrote an observed value, and records that its transaction took effect;
-   * {@link #NONE} if no step wrote the value or the writer aborted.
+   * {@link #NO_STEP} if no step wrote the value or the writer aborted.
    */
   private int resolveWrite(int key, int value) {
     int step = writeByValue[value];
     boolean wasWritten = steps.value(step) == value && steps.writes(step, key);
     if (!wasWritten || transactions.isAborted(steps.transaction(step))) {
-      return NONE;
+      return NO_STEP;
     }
     tookEffect.set(steps.transaction(step));
     return step;
@@ -110,16 +113,16 @@ final class ReadSources {
   private void findSources(int key, int[] listLengths) {
     Indices.Groups byKey = transactions.stepsByKey();
     int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
-    int transaction = NONE;
+    int transaction = NO_TRANSACTION;
     int ownWriteCount = 0;
-    int lastWrite = NONE;
-    int firstRead = NONE;
+    int lastWrite = NO_STEP;
+    int firstRead = NO_STEP;
     for (int at = byKey.start(key); at < byKey.start(key + 1) && isWellFormed; at++) {
       int step = byKey.member(at);
       if (steps.transaction(step) != transaction) {
         transaction = steps.transaction(step);
         ownWriteCount = 0;
-        firstRead = NONE;
+        firstRead = NO_STEP;
       }
       int value = steps.value(step);
       if (!steps.isRead(step)) {
@@ -130,20 +133,23 @@ final class ReadSources {
         boolean isLongEnough = versions[step] >= keyStarts[key];
         boolean endsWithOwnAppends =
             ownWriteCount == 0 || versions[lastWrite] == versions[step] + ownWriteCount - 1;
-        boolean agreesWithFirstRead = firstRead == NONE || versions[firstRead] == versions[step];
+        boolean agreesWithFirstRead = firstRead == NO_STEP || versions[firstRead] == versions[step];
         isWellFormed = isLongEnough && endsWithOwnAppends && agreesWithFirstRead;
-        if (isWellFormed && firstRead == NONE) {
+        if (isWellFormed && firstRead == NO_STEP) {
           firstRead = step;
           sources[step] = versions[step] == keyStarts[key] ? INITIAL : appender(versions[step] - 1);
         }
-      } else if (ownWriteCount > 0 || firstRead != NONE) {
+      } else if (ownWriteCount > 0 || firstRead != NO_STEP) {
         int expected = steps.value(ownWriteCount > 0 ? lastWrite : firstRead);
         isWellFormed = value == expected;
+      } else if (value == initial) {
+        firstRead = step;
+        sources[step] = INITIAL;
       } else {
         firstRead = step;
-        int write = value == initial ? INITIAL : resolveWrite(key, value);
-        isWellFormed = write != NONE;
-        sources[step] = write == INITIAL || write == NONE ? write : steps.transaction(write);
+        int write = resolveWrite(key, value);
+        isWellFormed = write != NO_STEP;
+        sources[step] = isWellFormed ? steps.transaction(write) : NONE;
       }
     }
   }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enumerates the ways to match reads with writes when a value was written more than once. Each such
- * write gets a unique number, and each read gets the number of one write.
+ * write gets a unique number, and each read gets the number of one write. A step is one read, write
+ * or append of a transaction.
  */
 final class ReadToWriteAssignments {
   private static final int NOT_CHOSEN = -1;
@@ -106,7 +107,7 @@ final class ReadToWriteAssignments {
     boolean hasAssignment = assignFrom(0);
     if (!hasAssignment) {
       hasNoValidAssignment = true;
-      assignFrom(0);
+      assignFrom(0); // again, now ignoring the order of appends
     }
   }
 
@@ -226,6 +227,7 @@ final class ReadToWriteAssignments {
     return slotByPosition;
   }
 
+  /** The write chosen for a list position; an element that is not repeated stands for itself. */
   private static Object chosenWrite(ListRead read, Map<Integer, Slot> slots, int position) {
     Slot slot = slots.get(position);
     return Objects.requireNonNull(slot == null ? read.list().get(position) : slot.chosenWrite());

@@ -36,8 +36,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final int[] previousVersions;
 
   /**
-   * The steps not applied yet: a list of reads for each version, followed by a list of writes for
-   * each key.
+   * The steps not applied yet, in numbered lists. List v holds the reads of version v. After those
+   * lists comes one list of writes for each key.
    */
   private final OpenSteps pendingSteps;
 
@@ -155,15 +155,19 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * Whether a step constrains other transactions. Unobserved, uncommitted transactions constrain
-   * nothing.
+   * Whether a step constrains other transactions. A transaction constrains nothing if it is not
+   * known to have committed and nobody read its writes.
    */
   private boolean isRelevant(int step) {
     return versionByStep[step] != Values.NONE
         && latestEvent[steps.transaction(step)] != RecordedTransaction.NEVER;
   }
 
-  /** Returns a transaction that must be applied first, or {@code READY}, or {@code IMPOSSIBLE}. */
+  /**
+   * Returns a transaction that must be applied first, or {@code READY}, or {@code IMPOSSIBLE}.
+   *
+   * @param now the event that the search has reached
+   */
   @Override
   public int blocker(int transaction, int now) {
     if (hasImpossibleRead) {

@@ -26,10 +26,11 @@ import minos.history.Operation;
  *       or pushed after t. Move those pops before t, top first, and those pushes after t, bottom
  *       first. Lifetimes only shrink, so each pop still finds its value on top. So the values
  *       before and after t can be checked separately.
- *   <li>Otherwise the stack is non-empty from the first push return A to the last pop invocation B,
- *       so one value is at the bottom throughout. Its push began before A, and its pop returned
- *       after B. Any such value can be chosen, since the bottom value blocks nothing. Remove it and
- *       check the rest. If there is no such value, the calls contradict each other.
+ *   <li>If there is no such moment, the stack is non-empty from the first push return A to the last
+ *       pop invocation B, so one value is at the bottom throughout. Its push began before A, and
+ *       its pop returned after B. Any such value can be chosen, since the bottom value blocks
+ *       nothing. Remove it and check the rest. If there is no such value, the calls contradict each
+ *       other.
  * </ol>
  *
  * <p>{@link StackNesting} removes values in this way, from the earliest moment on. Only pushes open
@@ -40,7 +41,8 @@ import minos.history.Operation;
  * must be gone before a value below it is popped. {@link CrashedTakeMatcher} matches these pops
  * with values, which reduces the problem to the case above. The matching finds most orders, but not
  * all; inconclusive cases go to the general search. Shared code calls a push a put, and a pop a
- * take.
+ * take. A rank is the position of an event (an invocation or a return), and moment n lies between
+ * events n and n + 1.
  */
 public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
@@ -82,6 +84,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
+   * Prepares the nesting of the values that are certainly in the stack at some moment.
+   *
    * @param includeUnknownTakes whether to include values that only a crashed pop could have taken
    */
   private StackNesting nesting(ValueLifetimes lifetimes, boolean includeUnknownTakes) {
@@ -95,8 +99,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Computes a deadline for each value that only a crashed pop can have taken. It must be gone
-   * before a later pop returns a deeper value or finds the stack empty.
+   * Computes a deadline for each value that only a crashed pop can have taken. The value must be
+   * gone before a later pop returns a deeper value or finds the stack empty.
    */
   @Override
   CrashedTakeMatcher matcher(ValueLifetimes lifetimes) {
