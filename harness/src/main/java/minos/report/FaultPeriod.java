@@ -180,8 +180,8 @@ public record FaultPeriod(
   }
 
   /**
-   * Whether the fault overlaps a period. Counts from the request, since a fault takes effect before
-   * it is confirmed.
+   * Whether the fault overlaps a period. The fault counts from {@code requestedNanos}, since a
+   * fault takes effect before it is confirmed.
    */
   public boolean overlaps(long start, long end) {
     return requestedNanos <= end && to >= start;

@@ -26,7 +26,7 @@ public record KubernetesJob(
     long casesNeedingDocker) {
   private static final int NAME_LENGTH_MAX = 50;
 
-  /** The manifest for {@code kubectl apply}. */
+  /** The manifest for {@code kubectl apply}. In the template, {@code %2$d} is {@link #pods}. */
   public String yaml() {
     return """
     # %s in %d pods, each a shard, for Kubernetes 1.33 or later. When all have ended:
@@ -84,7 +84,7 @@ public record KubernetesJob(
     return name.substring(0, Math.min(NAME_LENGTH_MAX, name.length())).replaceFirst("-+$", "");
   }
 
-  /** Escapes dollar signs, since Kubernetes expands $(...) as a variable. */
+  /** The pod's command as JSON strings. Doubles each $, since Kubernetes expands $(...). */
   private String quotedArguments() {
     Stream<String> escapedArguments =
         podCommand.stream().map(argument -> argument.replace("$", "$$"));

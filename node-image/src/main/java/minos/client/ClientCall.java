@@ -11,8 +11,8 @@ public sealed interface ClientCall {
   /**
    * A read.
    *
-   * @param allowsFollower whether a follower may serve it via ReadIndex, which is just as fresh as
-   *     a read at the leader and offloads it
+   * @param allowsFollower whether a follower may serve it via ReadIndex; the result is just as
+   *     fresh, and the leader has less work
    */
   record Read(StateQuery query, boolean allowsFollower) implements ClientCall {}
 

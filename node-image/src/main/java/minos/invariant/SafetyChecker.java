@@ -21,7 +21,8 @@ import minos.raft.TermAndVote;
 /**
  * Checks Raft's safety properties after every step of every server, over the whole history. This
  * class checks terms, votes and logs, {@link CommitChecker} checks committed entries, and {@link
- * MembershipChecker} checks membership changes.
+ * MembershipChecker} checks membership changes. Quotations are from the Raft paper. An incarnation
+ * is a server together with its current disk.
  */
 public final class SafetyChecker {
   /**

@@ -2,7 +2,7 @@ package minos.raft;
 
 /**
  * Identifies a snapshot: "the last included index is the index of the last entry in the log that
- * the snapshot replaces, and the last included term is the term of this entry" (§7).
+ * the snapshot replaces, and the last included term is the term of this entry" (Raft paper, §7).
  *
  * @param last the last entry that the snapshot replaces
  * @param membership "the latest configuration in the log as of last included index" (§7)

@@ -32,7 +32,10 @@ import minos.systems.simulated.RaftKvSimulation;
 import minos.systems.simulated.SimulatedKvSettings;
 import minos.time.Time;
 
-/** The reference store: a key-value store on Raft that comes with Minos. */
+/**
+ * The reference store: a key-value store on Raft that comes with Minos. A <em>flaw</em> is a bug
+ * that can be planted in it, to show that Minos finds it.
+ */
 public final class RaftKv implements SystemUnderTest {
   private static final String NO_NODE_LOSS_REASON =
       "a run must end with all nodes up; use wipe to lose a node's data";
@@ -211,7 +214,7 @@ public final class RaftKv implements SystemUnderTest {
             : SimulatedKvSettings.DEFAULT;
     SimulatedKvSettings tuning =
         randomizesSettings && hasFileFaults ? baseTuning.withSmallFiles() : baseTuning;
-    // Leader leases are what clock faults can break.
+    // Turn leader leases on for clock faults, so that those have something to break.
     return tuning.withLeases(hasClockFaults || tuning.leases());
   }
 

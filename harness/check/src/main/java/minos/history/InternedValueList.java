@@ -6,23 +6,23 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/** A list of values that stores only their numbers in {@link Values}. Sublists share its array. */
+/** A list of values that stores only their ids in {@link Values}. Sublists share its array. */
 final class InternedValueList extends AbstractList<@Nullable Object> implements RandomAccess {
   private final Values values;
-  private final int[] numbers;
+  private final int[] ids;
   private final int from;
   private final int to;
 
-  InternedValueList(Values values, int[] numbers, int from, int to) {
+  InternedValueList(Values values, int[] ids, int from, int to) {
     this.values = values;
-    this.numbers = numbers;
+    this.ids = ids;
     this.from = from;
     this.to = to;
   }
 
   @Override
   public @Nullable Object get(int index) {
-    return values.get(numbers[from + Objects.checkIndex(index, size())]);
+    return values.get(ids[from + Objects.checkIndex(index, size())]);
   }
 
   @Override
@@ -33,18 +33,18 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
   @Override
   public InternedValueList subList(int first, int end) {
     Objects.checkFromToIndex(first, end, size());
-    return new InternedValueList(values, numbers, from + first, from + end);
+    return new InternedValueList(values, ids, from + first, from + end);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
     if (other instanceof InternedValueList otherList && otherList.values == values) {
-      return Arrays.equals(numbers, from, to, otherList.numbers, otherList.from, otherList.to);
+      return Arrays.equals(ids, from, to, otherList.ids, otherList.from, otherList.to);
     }
     return super.equals(other);
   }
 
-  /** Unlike {@link #equals}, cannot use the numbers: it must match other List implementations. */
+  /** Unlike {@link #equals}, cannot use the ids: it must match other List implementations. */
   @Override
   public int hashCode() {
     return super.hashCode();

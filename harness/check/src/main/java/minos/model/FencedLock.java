@@ -14,8 +14,8 @@ public record FencedLock() implements Model<FencedLock.State> {
    * The state of the lock.
    *
    * @param held whether the lock is held
-   * @param known whether the holder's token is known; it is then {@code last}
-   * @param last the greatest token so far
+   * @param known whether the holder's token is known; if so, it equals {@code last}
+   * @param last the greatest known token so far
    */
   public record State(boolean held, boolean known, long last) {}
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Named registers with transactions such as {@code [["read", "x", null], ["write", "y", 2]]}. The
- * result is the same list with the reads filled in. {@code r} and {@code w} are aliases. A
- * transaction reads its own writes. The operation name, usually {@code txn}, is ignored, since some
- * histories use {@code read} for read-only transactions.
+ * result is the same list with the reads filled in. {@code r} and {@code w} are short for read and
+ * write. A transaction reads its own writes. The operation name, usually {@code txn}, is ignored,
+ * since some histories use {@code read} for read-only transactions.
  */
 public final class MultiRegister implements Model<Map<String, Object>> {
   private final Optional<Object> initial;

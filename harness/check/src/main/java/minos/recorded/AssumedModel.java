@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The model or aggregate check for a history, and how it was chosen.
  *
- * @param initial the initial value
+ * @param initial the initial value of the history's objects
  */
 public record AssumedModel(String name, @Nullable Object initial, Source source) {
   /** The model name for transactional histories. */

@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The kinds of nodes in a cluster, such as db and proxy. Node numbers run on from role to role. */
+/** The kinds of nodes in a cluster, such as db and proxy. Nodes are numbered across all roles. */
 public record Roles(List<NodeRole> all) {
   /** Placeholder for a store without roles, until its nodes are known. */
   public static final Roles NONE = new Roles(List.of());
@@ -76,7 +76,7 @@ public record Roles(List<NodeRole> all) {
    * leader, then one that serves clients.
    */
   public NodeRole mainRole() {
-    // The keys are negated because false sorts first.
+    // The sort keys are negated because false sorts first.
     return all.stream()
         .min(
             Comparator.comparing((NodeRole role) -> !role.isFaultTarget())

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  *
  * @param message a description that begins with the node name
  * @param status the exit status, such as {@code exited with code 1}
- * @param nanos the exit time, from {@link minos.time.RealTime#systemNanos}. Run results make it
- *     relative to the run's start
+ * @param nanos the exit time, from {@link minos.time.RealTime#systemNanos}. In a run's results, it
+ *     is relative to the run's start
  * @param output the server's last output
  * @param coreStack the stack in the core dump; empty if there is no dump
  */

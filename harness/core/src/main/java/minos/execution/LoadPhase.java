@@ -99,7 +99,7 @@ final class LoadPhase {
     }
   }
 
-  /** Tries which ballast (background writes) the store accepts, or reuses an earlier result. */
+  /** Tests what ballast (background writes) the store accepts, or reuses an earlier result. */
   BallastProbe.Result probeBallast(Cluster cluster, Time time) {
     BallastLimits requested =
         request.system() instanceof DescribedStore store
@@ -115,7 +115,7 @@ final class LoadPhase {
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
-    // Cache only if a write succeeded: the store may just have been slow to start.
+    // Cache only if a write succeeded. If none did, the store may just have been slow to start.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       storeMemory.addBallastLimits(setup, probed.limits());
     }
@@ -291,9 +291,8 @@ final class LoadPhase {
     if (isBugHunt && request.test().isSimulated()) {
       return FinalCheck.LIVENESS;
     }
-    return request.system().simulatesForeignCode()
-        ? FinalCheck.REQUESTS_AND_SETTLING
-        : FinalCheck.REQUESTS;
+    boolean simulatesUserCode = request.system().simulatesForeignCode();
+    return simulatesUserCode ? FinalCheck.REQUESTS_AND_SETTLING : FinalCheck.REQUESTS;
   }
 
   /** Adds the violation at which {@code --fail-fast} stopped the run, if any. */

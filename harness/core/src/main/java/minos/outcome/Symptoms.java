@@ -21,8 +21,8 @@ public final class Symptoms {
   private static final String STALE_READ = "stale read";
 
   /**
-   * Anomalies in which a read misses a write. The checker's name for one depends on the key's
-   * previous value.
+   * Anomalies in which a read misses a write. Which of these names the checker reports depends on
+   * the key's previous value.
    */
   private static final Set<String> READ_MISSES_WRITE_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
@@ -46,7 +46,8 @@ public final class Symptoms {
           "failed check of replicas");
 
   /**
-   * A limit, since a store that loses everything has a contradiction for each of thousands of keys.
+   * How many counterexamples are examined. A store that loses everything has one for each of
+   * thousands of keys.
    */
   private static final int COUNTEREXAMPLES_MAX = 50;
 
@@ -111,6 +112,7 @@ public final class Symptoms {
 
     for (Operation operation : operations) {
       Op completion = operation.completion().orElse(operation.invocation());
+      // Skip other keys, failed operations, and those that ended before the wrong read began.
       if (!Objects.equals(operation.key(), wrongRead.key())
           || completion.type() == Op.Type.FAIL
           || completion.index() < wrongReadOperation.invocation().index()) {

@@ -58,7 +58,7 @@ public final class FaultsJson {
         });
   }
 
-  /** The keys in a fault script, or in a scenario of {@code minos shrink}, that have no effect. */
+  /** The JSON keys that Minos ignores in a fault script or a scenario of {@code minos shrink}. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
     return RunFolder.readJson(
         file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
@@ -69,14 +69,14 @@ public final class FaultsJson {
     Set<String> knownKeys =
         isScenario ? Set.of("about", "failed", "finding", "runs", "test") : Set.of(FAULTS);
     JsonNode header = StoredJsonFormat.FAULTS.newObject();
-    Stream<String> topLevelKeys =
+    Stream<String> ignoredTopLevelKeys =
         root.propertyStream()
             .map(Map.Entry::getKey)
             .filter(key -> !knownKeys.contains(key) && !header.has(key))
             .map(key ->
                 FaultScriptJson.isFaultKey(key) ? key + " (it belongs inside a fault)" : key);
     JsonNode faults = isScenario ? root.at("/test/script") : root.path(FAULTS);
-    return Stream.concat(topLevelKeys, FaultScriptJson.ignoredKeys(faults).stream())
+    return Stream.concat(ignoredTopLevelKeys, FaultScriptJson.ignoredKeys(faults).stream())
         .distinct()
         .toList();
   }

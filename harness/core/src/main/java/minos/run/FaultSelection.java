@@ -52,7 +52,7 @@ public record FaultSelection(
     return NamedFaults.resolveNames(names, support);
   }
 
-  /** Why the schedule cannot work with these faults; throws as {@link #resolve} does. */
+  /** Why the schedule cannot use these faults; empty if it can. Throws like {@link #resolve}. */
   public Optional<String> findConflict(FaultSupport support) {
     return timing.pattern().findConflict(resolve(support), support.nodeCount());
   }

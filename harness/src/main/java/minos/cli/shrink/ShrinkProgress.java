@@ -80,7 +80,8 @@ final class ShrinkProgress implements RealTrials.Listener {
             .formatted(
                 ScheduleSizeText.pluralize(activeRuns, "run"),
                 Durations.readable(Math.max(0, deadline.remainingNanos())));
-    if (console.live()) {
+    boolean canOverwriteLines = console.live();
+    if (canOverwriteLines) {
       status.at(waitingText, /* progress= */ "");
     } else if (nanosSinceLastLine() >= SILENCE_MAX_NANOS) {
       printLine("%8s  %s".formatted(elapsed(), waitingText));

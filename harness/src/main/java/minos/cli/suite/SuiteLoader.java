@@ -103,7 +103,7 @@ final class SuiteLoader {
    * Rejects invalid cases. Tolerates a case that is invalid only with the user's store ({@code
    * override}), as long as some other case can run.
    *
-   * @param expectsSkips whether stores may lack some of the suite's workloads
+   * @param expectsSkips whether to tolerate a case whose store lacks its workload
    */
   private static void requireRunnable(
       SuitePlan plan, boolean expectsSkips, StoreOverride override, CaseParser caseParser)

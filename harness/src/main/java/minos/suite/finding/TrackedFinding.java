@@ -9,8 +9,8 @@ import minos.suite.finding.FindingHistory.Entry;
  * A finding tracked across nights (suite runs), as stored in its folder.
  *
  * @param formerFingerprint the provisional fingerprint that it had before shrinking, if any
- * @param sampleOccurrence the occurrence with the best scenario, which is the fault script for
- *     replays
+ * @param sampleOccurrence the occurrence with the best scenario (a fault script that reproduces the
+ *     finding); replays run that scenario
  * @param quarantine a description of its quarantine entry in the latest night, if any
  */
 public record TrackedFinding(
@@ -22,7 +22,7 @@ public record TrackedFinding(
     Optional<String> quarantine) {
 
   /**
-   * The period in which a bug was present. Restarts if a fixed bug returns.
+   * The period in which a bug was present. A new period begins if a fixed bug returns.
    *
    * @param lastGoodCommit the last commit known to be free of the bug; empty if too few earlier
    *     runs passed
@@ -72,7 +72,8 @@ public record TrackedFinding(
 
   /**
    * Whether enough runs have passed to rule the bug out, given its failure rate. Counts replays if
-   * the scenario is reproducible and one has passed, and otherwise the cases of the suite.
+   * the scenario is reproducible and at least one replay has passed. Otherwise counts the runs of
+   * regular cases.
    */
   public boolean isRuledOut() {
     FindingHistory passedNights = history.sinceLastFailure();

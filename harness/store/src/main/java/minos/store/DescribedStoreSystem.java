@@ -87,8 +87,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
       return BallastLimits.unsupported("the description has no registers");
     }
-    // Ballast means background writes. A watch would see them, and a custom workload may give
-    // 'write' another meaning.
+    // Ballast means background writes. The watch workload would see them, and a custom workload
+    // may give 'write' another meaning.
     boolean isWatchWithoutDriver =
         clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
     if (isWatchWithoutDriver || new StoreWorkloads(store).customWorkload(workload).isPresent()) {
@@ -109,7 +109,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public Optional<String> refuses(String workload) {
     StoreWorkloads storeWorkloads = new StoreWorkloads(store);
-    // The reason begins with the workloads that the store can run instead.
+    // For a refused workload, the result lists the supported ones, and then gives the reason.
     return storeWorkloads.canRun(workload)
         ? Optional.empty()
         : Optional.of(
@@ -159,6 +159,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     return store.promises().checks(workload);
   }
 
+  /** Why the store need not tolerate this family of faults; empty if it must. */
   @Override
   public Optional<String> promisesNothingUnder(String family) {
     String why =

@@ -219,7 +219,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
     return missing;
   }
 
-  /** The injection mechanism of each capability that has several. */
+  /** For each capability that can be implemented in several ways, the way that is used here. */
   @Override
   public Map<Capability, String> means(World world) {
     return Kernel.of(ToolsImage.NAME).means();

@@ -78,7 +78,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     defersFsyncs = true;
   }
 
-  /** Runs an operation without deferring its fsyncs. Their virtual time has already elapsed. */
+  /** Runs an operation whose virtual time has already elapsed, so its fsyncs are not deferred. */
   public void withInstantFsyncs(Work work) throws IOException {
     boolean wasDeferring = defersFsyncs;
     defersFsyncs = false;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file to create before a server starts, if it is missing. The server may modify it.
+ * A file to create before a server starts, unless the file exists. The server may modify it.
  *
  * @param path the path as the server sees it
  */

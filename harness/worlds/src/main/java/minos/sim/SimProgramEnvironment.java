@@ -59,7 +59,7 @@ public interface SimProgramEnvironment {
   void log(String line);
 
   /**
-   * Like {@link #log}, but to a file of this name, which is collected together with the log.
+   * Like {@link #log}, but writes to a file of this name, which is collected together with the log.
    *
    * @param line called only if somebody reads the file
    */

@@ -177,8 +177,8 @@ final class BenchConnection implements AutoCloseable {
 
   /** Reads the next length-prefixed response, skipping other frames; empty if it is incomplete. */
   private Optional<ClientResponse> readResponse() throws IOException {
-    if (in.remaining() < Integer.BYTES
-        || in.remaining() < Integer.BYTES + in.getInt(in.position())) {
+    boolean hasLengthPrefix = in.remaining() >= Integer.BYTES;
+    if (!hasLengthPrefix || in.remaining() < Integer.BYTES + in.getInt(in.position())) {
       return Optional.empty();
     }
     byte[] frame = new byte[in.getInt()];

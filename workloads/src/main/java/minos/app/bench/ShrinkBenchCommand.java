@@ -31,7 +31,10 @@ import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code minos bench shrink}: measures how small failing runs become, and how fast. */
+/**
+ * {@code minos bench shrink}: measures how small failing runs become, and how fast. The runs fail
+ * because of flaws: bugs planted in the reference store.
+ */
 @Command(
     name = "shrink",
     description =

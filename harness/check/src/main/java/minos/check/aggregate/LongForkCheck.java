@@ -55,7 +55,7 @@ final class LongForkCheck {
   /**
    * Checks a history for long forks.
    *
-   * @param strict whether only written values may be read
+   * @param strict whether reading a value that nobody wrote is a violation, rather than a note
    */
   static CheckFindings run(ObjectHistory history, boolean strict) {
     LongForkCheck check = new LongForkCheck(history, strict);

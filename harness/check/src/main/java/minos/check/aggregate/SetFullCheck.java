@@ -21,11 +21,12 @@ import minos.history.Events;
  * undecided.
  *
  * <p>The verdict is invalid if an element is lost, and unknown if none is stable. A stable element
- * is <em>stale</em> if a read missed it after it became known. Only a linearizable set forbids
- * that. Takes near-linear time.
+ * is <em>stale</em> if a read missed it after it became known. That is a violation only if the set
+ * must be linearizable. The check takes near-linear time.
  */
 final class SetFullCheck {
   private static final List<String> OPERATIONS = List.of("add", "broadcast", "read");
+  private static final int NO_OPERATION = -1;
   private static final int NEVER = -1;
 
   private final ObjectHistory history;
@@ -36,7 +37,7 @@ final class SetFullCheck {
   /** Successful reads in order of invocation. */
   private final List<Integer> reads;
 
-  /** The invocations of the successful reads, in the same order. */
+  /** The position in the history at which each of {@link #reads} was invoked. */
   private final int[] readInvocations;
 
   /**
@@ -67,7 +68,7 @@ final class SetFullCheck {
     private final int addInvokedAt;
 
     /** The first completed operation that proves the element was in the set. */
-    private int provenBy = NEVER;
+    private int provenBy = NO_OPERATION;
 
     /** The event position of the invocation of the last read that found the element. */
     private int lastFoundAt = NEVER;
@@ -120,7 +121,7 @@ final class SetFullCheck {
   }
 
   private static void markKnown(ElementTrace trace, int operation) {
-    if (trace.provenBy == NEVER) {
+    if (trace.provenBy == NO_OPERATION) {
       trace.provenBy = operation;
     }
   }
@@ -153,7 +154,7 @@ final class SetFullCheck {
   }
 
   private void classify(ElementTrace trace) {
-    if (trace.provenBy == NEVER) {
+    if (trace.provenBy == NO_OPERATION) {
       return;
     }
     int lastReadAt = lastRead(trace).map(history::invokedAt).orElse(NEVER);

@@ -12,10 +12,10 @@ import java.util.Set;
  * omitting a negative one.
  */
 final class SubsetSums {
-  /** The largest number that goes into the bit set. */
+  /** The largest absolute value that counts as small, and goes into {@link #smallSums}. */
   private static final long SMALL_MAX = 1 << 22;
 
-  /** Limits the sums of larger numbers, since each such number may double their count. */
+  /** Limits the size of {@link #largeSums}, which each large number may double. */
   private static final int LARGE_SUMS_MAX = 1 << 16;
 
   /** Bit n is set if the absolute values of some small numbers sum up to n. */
@@ -53,7 +53,7 @@ final class SubsetSums {
       return Optional.of(false);
     }
     long distanceFromMin = Math.subtractExact(sum, minSum);
-    // 0 (no number) and maxSum (all positive ones) are sums even if largeSums is incomplete.
+    // Even if largeSums is incomplete, the empty subset gives 0, and all positive numbers maxSum.
     boolean isFound =
         sum == 0
             || sum == maxSum

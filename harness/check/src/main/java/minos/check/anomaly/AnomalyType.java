@@ -14,10 +14,12 @@ import minos.check.anomaly.Isolation.Order;
 public record AnomalyType(Kind kind, Order order) {
 
   /**
-   * Kinds of anomalies, named as in Adya, Elle and others, each with the weakest level that forbids
-   * it.
+   * Kinds of anomalies, named as in Adya's thesis, Elle and others, each with the weakest isolation
+   * level that forbids it. Dependencies between transactions are write-write (ww), write-read (wr)
+   * or read-write (rw, an anti-dependency). A version order is an order of the writes to each key.
    */
   public enum Kind {
+    /** A read returns a value that nobody wrote. */
     GARBAGE_READ("garbage-read", Level.READ_UNCOMMITTED),
     DUPLICATE_ELEMENTS("duplicate-elements", Level.READ_UNCOMMITTED),
     /** A read shows only some appends of a transaction, or shows them in another order. */
@@ -84,7 +86,7 @@ public record AnomalyType(Kind kind, Order order) {
    */
   public String name() {
     if (kind == Kind.CAUSALITY_VIOLATION) {
-      return kind.label; // Causality implies process order.
+      return kind.label; // No suffix, since causality includes process order.
     }
     return switch (order) {
       case NONE -> kind.label;

@@ -12,14 +12,16 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the values that calls read and write, and the possible initial values. An unread initial
- * value gets a separate number.
+ * Numbers the values that calls read and write, and the possible initial values. An initial value
+ * that no call reads gets a number of its own. A <em>kind</em> is a group of identical calls.
  */
 final class ValueNumbering<S> {
+  private static final int NO_WRITE = RegisterTransitions.ANY;
+
   private final Model<S> model;
   private final List<Call> callByKind;
   private final List<S> startStates;
-  // For each kind, the number of the value; RegisterTransitions.ANY if it expects or writes none.
+  // For each kind, the numbers of the values that it expects and writes, or ANY and NO_WRITE.
   private final int[] expected;
   private final int[] written;
   private final List<String> names = new ArrayList<>();
@@ -29,8 +31,8 @@ final class ValueNumbering<S> {
   /**
    * Numbers the values.
    *
-   * @param callByKind one call of each kind (group of identical calls); the model must report the
-   *     values that it reads and writes
+   * @param callByKind one call of each kind; the model must report the values that it reads and
+   *     writes
    * @param startStates the possible start states; at least one
    */
   ValueNumbering(Model<S> model, List<Call> callByKind, List<S> startStates) {
@@ -42,7 +44,7 @@ final class ValueNumbering<S> {
     for (int kind = 0; kind < expected.length; kind++) {
       Access access = model.access(callByKind.get(kind)).orElseThrow();
       expected[kind] = access.finds() ? numberOf(access.found()) : RegisterTransitions.ANY;
-      written[kind] = access.leaves() ? numberOf(access.left()) : RegisterTransitions.ANY;
+      written[kind] = access.leaves() ? numberOf(access.left()) : NO_WRITE;
     }
     startStates.forEach(start -> startNumbers.add(numberOfStart(start)));
   }
@@ -81,7 +83,7 @@ final class ValueNumbering<S> {
       }
     }
     for (int kind = 0; kind < written.length; kind++) {
-      if (written[kind] == RegisterTransitions.ANY) {
+      if (written[kind] == NO_WRITE) {
         continue;
       }
       for (S start : startStates) {
@@ -122,8 +124,7 @@ final class ValueNumbering<S> {
             expected[kind] == RegisterTransitions.ANY
                 ? startStates.getFirst()
                 : states.get(expected[kind]);
-        boolean writesNewValue =
-            written[kind] != RegisterTransitions.ANY && !states.containsKey(written[kind]);
+        boolean writesNewValue = written[kind] != NO_WRITE && !states.containsKey(written[kind]);
         if (before != null && writesNewValue) {
           states.put(written[kind], model.step(before, callByKind.get(kind)).orElseThrow());
           changed = true;

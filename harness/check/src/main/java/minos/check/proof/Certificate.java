@@ -102,7 +102,7 @@ public sealed interface Certificate {
           isStaleByNode.containsValue(true) && !isStaleByNode.containsValue(false);
       boolean everyNodeWasRead = !isStaleByNode.containsValue(null);
       // If only the leader answers, the node that accepted the write may never answer again.
-      // So a read after the stale one is accepted in place of a read from every node.
+      // So not every node must have been read if some read began after the stale one ended.
       boolean isLost =
           evidence != Evidence.READ
               && allLastReadsAreStale

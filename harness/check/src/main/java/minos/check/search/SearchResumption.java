@@ -8,14 +8,16 @@ import minos.check.calls.Calls;
 /**
  * Converts between the configurations of a search (arrays with the object's state at index 0, then
  * bits for the calls; see {@link SearchMoves}) and the states from which a later search continues.
+ * A crashed call is one of unknown outcome.
  */
 record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
 
   /**
    * Converts a resume state to start configurations, usually just one. A write may be settled (free
-   * to return) without being linearized. If this search cannot represent that, each such write
-   * doubles the configurations: one in which it is linearized, and one in which it is not.
+   * to return, since it may have been overwritten unread) without being linearized. If this search
+   * cannot represent that, each such write doubles the configurations: one in which it is
+   * linearized, and one in which it is not.
    *
    * @throws IllegalArgumentException if there are too many configurations
    */

@@ -88,6 +88,7 @@ public final class AggregateCheckInference {
     return columns.fAt(columns.f(operation));
   }
 
+  /** Null if no check fits. In each {@link #usesOnly}, only the first operation must occur. */
   private @Nullable String inferCheck() {
     if (usesOnly("transfer", "read") || onlyReadsBalances()) {
       return "bank" + test.bankOptions();
@@ -244,7 +245,7 @@ public final class AggregateCheckInference {
     return hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 
-  /** Whether each transaction writes 1 to a unique key, or reads several keys. */
+  /** Whether each transaction either only reads, or writes 1 to a key that no other writes. */
   private static boolean isLongFork(Columns columns) {
     Set<Object> writtenKeys = new HashSet<>();
     boolean hasMultiKeyRead = false;

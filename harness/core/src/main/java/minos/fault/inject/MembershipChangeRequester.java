@@ -48,7 +48,9 @@ record MembershipChangeRequester(Cluster cluster) {
         if (condition.test(voters)) {
           return "voters " + voters;
         }
-        lastFailure = new FaultNotInjected(String.join("; ", members().ask(List.of(request))));
+        List<String> responses = members().ask(List.of(request));
+        // Thrown only if the condition still does not hold after the last attempt.
+        lastFailure = new FaultNotInjected(String.join("; ", responses));
       } catch (FaultNotInjected e) {
         lastFailure = e;
       }

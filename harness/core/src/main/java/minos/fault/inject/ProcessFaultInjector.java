@@ -35,7 +35,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     if (isPermanentKill) {
       List<String> roleNodes = cluster.roles().roleOf(nodes.getFirst()).nodes();
       int survivors = countAlive(roleNodes) - nodes.size();
-      if (2 * survivors <= roleNodes.size()) {
+      boolean leavesMajority = 2 * survivors > roleNodes.size();
+      if (!leavesMajority) {
         return FaultOutcome.notApplicable("only " + survivors + " nodes would stay up");
       }
     }
@@ -72,8 +73,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   }
 
   /**
-   * Stops all these nodes from syncing first. Otherwise n3 could still sync a write after n1 has
-   * lost power.
+   * Stops all these nodes from syncing before any of them loses power. Otherwise n3 could still
+   * sync a write after n1 has lost power.
    */
   private FaultOutcome preparePowerLoss(Set<String> names) {
     Set<String> paused = new HashSet<>();
@@ -120,7 +121,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
       try {
         Optional<DiskUse> diskUse = names.contains(node.name()) ? node.diskUse() : Optional.empty();
         diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
-        // "Blindness" is data that Minos kept because it could not track its syncs.
+        // "Blindness" is data that the power loss spared, since its syncs could not be tracked.
         diskUse
             .filter(it -> it.blindness().isPresent())
             .ifPresent(it -> untrackedNotes.add(it.describe(node.name())));
@@ -133,9 +134,10 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     if (!untrackedNotes.isEmpty()) {
       return withLosses.with(FaultExposure.ineffective(untrackedNotes.getFirst()));
     }
-    return couldLoseData || evidence.isEmpty()
-        ? withLosses
-        : withLosses.with(FaultExposure.ineffective(evidence.getFirst()));
+    boolean hadNothingToLose = !couldLoseData && !evidence.isEmpty();
+    return hadNothingToLose
+        ? withLosses.with(FaultExposure.ineffective(evidence.getFirst()))
+        : withLosses;
   }
 
   /**

@@ -10,8 +10,8 @@ import minos.cluster.Node;
 import minos.fault.NodeChange;
 
 /**
- * Deletes all files of a node. It has lost its votes and its log, so it rejoins as a new member:
- * the old member is removed, then the node is added.
+ * Deletes all files of a node. The node has then lost its votes and its log, so it rejoins as a new
+ * member: the old member is removed, then the node is added.
  */
 record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFaultInjector {
 
@@ -47,8 +47,8 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       return List.of(node.name() + ": " + node.state());
     }
     Wish removal = new Wish.Remove(List.of(node.name()));
-    // Ask once unconditionally: the next line is done as soon as the node is not a voter, but the
-    // node may have been wiped again while it was still a learner.
+    // Ask once unconditionally, since requestUntil sends nothing if the node is not a voter. A node
+    // that was wiped again while it was still a learner must be removed, too.
     List<String> ignored = requester.members().ask(List.of(removal));
     requester.requestUntil(removal, voters -> !voters.contains(node.name()));
     node.kill();

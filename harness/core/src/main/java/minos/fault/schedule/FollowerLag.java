@@ -7,7 +7,7 @@ import minos.cluster.StoreEvent;
 /**
  * How long followers are isolated. The time grows each round until catching up needs a snapshot.
  *
- * @param level the index in {@code DURATIONS}; it wraps around
+ * @param level the index in {@code DURATIONS}, modulo its size
  * @param roundStartNanos when the round with this lag began
  */
 record FollowerLag(int level, long roundStartNanos) {

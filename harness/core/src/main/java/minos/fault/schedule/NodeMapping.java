@@ -7,7 +7,7 @@ import minos.fault.FaultRecord;
 
 /**
  * Maps a script's node names to actual nodes. Example: a script kills followers n2 and n3 under
- * leader n1. If n3 leads in the replay, it kills n1 and n2.
+ * leader n1. If n3 leads in the replay, the replay kills n1 and n2 instead.
  *
  * @param actualNames the actual node by scripted name; a missing name maps to itself
  */

@@ -9,13 +9,13 @@ import minos.generate.Seed;
 
 /**
  * The parameters of one {@link SuccessionRound}: a round of faults that decides who leads next. One
- * follower, the successor, is isolated and catches up. Then the leader leaves, and lagging nodes,
- * the voters, can elect only the successor.
+ * follower, the successor, is isolated and catches up. Then the leader leaves. The other nodes that
+ * are needed for a majority, the voters, lag behind by then, so they can elect only the successor.
  *
  * @param successorLag how far the successor falls behind
  * @param voterLag how far the voters fall behind
  * @param votersLeaveFirst whether the voters leave before the successor returns; there is then no
- *     majority until it catches up
+ *     majority until the successor catches up
  * @param extraFaults the extra fault at each rejoin, if any
  * @param crashesInRecovery whether to restart the caught-up successor and crash it during recovery
  */
@@ -72,8 +72,8 @@ record SuccessionPlan(
   private static final int EXTRA_FAULT_PERCENT = 70;
 
   /**
-   * Draws a plan. Only half of the plans target the {@link Situation} that was reached least often,
-   * since it may be unreachable.
+   * Draws a plan. Only half of the plans aim for the {@link Situation} (a rare cluster state) that
+   * was reached least often, since that state may be unreachable.
    *
    * @param hasBallast whether there is enough background load to force snapshots
    */

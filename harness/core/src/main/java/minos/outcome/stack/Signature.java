@@ -17,7 +17,10 @@ public record Signature(String reason, List<String> frames) {
 
   private static final Pattern WORD = Pattern.compile("[\\w.+-]+");
 
-  /** A counter from 10 to 15 in hex, such as ZooKeeper's epoch; not the article "a". */
+  /**
+   * Matches a lone letter from a to f, which is probably a hex number, as in ZooKeeper's {@code
+   * epoch b}. Does not match "a" before a space, where it is the article.
+   */
   private static final Pattern HEX_LETTER =
       Pattern.compile("(?<=[ =(])(?:[b-f](?= )|[a-f](?=[,;)]|$))");
 

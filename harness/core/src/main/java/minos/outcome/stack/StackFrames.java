@@ -13,13 +13,15 @@ final class StackFrames {
           "(?i)(^|[.:])_*(assert\\w*|panicf?|fatal\\w*|must|abort|die|check(State|Argument|NotNull)?)$");
 
   /**
-   * Generated parts of a function name, such as the 2 in {@code append.func2}. They are removed,
-   * since adding a closure renumbers the others.
+   * Generated parts of a function name, such as the 2 in Go's {@code append.func2}, Rust's {@code
+   * ::h<hash>} and GCC's {@code .isra.0}. They are removed, since adding a closure renumbers the
+   * others.
    */
   private static final Pattern COMPILER_SUFFIX =
       Pattern.compile(
           "(?<=\\$|\\.func|\\.gowrap)[\\d.]*\\d|::h\\p{XDigit}{16}|\\.(isra|part|constprop|cold)[.\\d]*");
 
+  /** Each format has two regexes: one for any frame, and one for the runtime's frames. */
   private static final List<Format> FORMATS =
       List.of(
           // Java: at com.example.Log.append(Log.java:12)

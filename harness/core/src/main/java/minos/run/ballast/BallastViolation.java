@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes up to two writes or deletes, in time order: the write of the returned value, and
  *     the last acknowledged change
  * @param readValue the returned value, shortened by {@link BallastValue#abbreviate}
- * @param evidence the message, without the rule's name
+ * @param evidence the sentence that describes the violation, without the rule's name
  * @param answers the store's answers to the last acknowledged change, if any, and to the read
  */
 record BallastViolation(
@@ -78,7 +78,7 @@ record BallastViolation(
               .toOperation(
                   nextIndex(operations), WRITER_PROCESS, abbreviated, abbreviated.value()));
     }
-    Invocation readRequest = new Invocation("read", key, null);
+    Invocation readRequest = new Invocation("read", key, /* value= */ null);
     operations.add(read.toOperation(nextIndex(operations), READER_PROCESS, readRequest, readValue));
     List<String> explanation =
         List.of(

@@ -33,7 +33,8 @@ final class FaultPacer {
   private static final long ELECTION_POLL_NANOS = 20_000_000;
 
   /**
-   * How long healing waits until each side of a fault has received a request; clients may be stuck.
+   * How long healing waits for each side of a fault (such as each half of a partition) to receive a
+   * request. The wait is limited, since clients may be stuck.
    */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
 
@@ -56,12 +57,15 @@ final class FaultPacer {
   private final List<NamedFaults> untestedKinds;
   private final Set<FaultType> avoidedTypes;
 
-  /** The opening rounds (total power loss, leader outage) that earlier runs have covered. */
+  /**
+   * Which of the usual first rounds (a power loss of all nodes, a long outage of the leader) this
+   * run skips, because earlier runs have covered them.
+   */
   private final OpeningCoverage skippedOpening;
 
   private FaultSchedule schedule;
   private long delayNanos;
-  private long waitedNanos;
+  private long stepWaitedNanos;
   private int repeatCount;
 
   private Optional<RoundStart> latestRound = Optional.empty();
@@ -111,7 +115,7 @@ final class FaultPacer {
       latestRound = Optional.empty();
       repeatCount++;
       schedule = repeated.schedule();
-      delayNanos = nanos - repeated.nanos();
+      delayNanos = nanos - repeated.nanos(); // rewinds the schedule's clock to the round's start
       return next(nanos);
     }
     return switch (next) {
@@ -184,7 +188,7 @@ final class FaultPacer {
           latestRound =
               Optional.of(new RoundStart(schedule, nanos - delayNanos, nemesis.records().size()));
         }
-        waitedNanos = 0;
+        stepWaitedNanos = 0;
         schedule = begin.remaining();
       }
       case Next.Done done -> {}
@@ -234,7 +238,7 @@ final class FaultPacer {
     return delayNanos;
   }
 
-  /** Injections within a round are never deferrable, so a deferrable one begins a round. */
+  /** Only the first injection of a round is deferrable (may be delayed until clients are ready). */
   private static boolean beginsRound(Next next) {
     return next instanceof Next.Begin begin
         && begin.deferrable()
@@ -252,21 +256,22 @@ final class FaultPacer {
 
   private boolean mustWait(Next.Begin begin) {
     if (begin.action() instanceof FaultAction.Inject inject) {
-      return waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.deferrable());
+      return stepWaitedNanos < injectWaitMaxNanos()
+          && isTooEarly(inject.fault(), begin.deferrable());
     }
-    return waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasSideWithoutRequests();
+    return stepWaitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasSideWithoutRequests();
   }
 
   private Next delayIfNeeded(Next.Begin begin, long nanos) {
     if (!mustWait(begin)) {
       return begin;
     }
-    waitedNanos += POLL_NANOS;
+    stepWaitedNanos += POLL_NANOS;
     delayNanos += POLL_NANOS;
     return new Next.WaitForTime(nanos + POLL_NANOS, schedule);
   }
 
-  private long injectWaitNanos() {
+  private long injectWaitMaxNanos() {
     boolean isStarting = !observer.hasAckedWrite() && nemesis.records().isEmpty();
     return Math.max(2 * failoverNanos, isStarting ? STARTUP_WAIT_NANOS : 0);
   }

@@ -158,12 +158,12 @@ public final class Runner {
    * Runs the test to its end on the calling thread, which becomes the thread of the event loop.
    * When it returns or throws, clients are closed and faults are healed.
    *
-   * @throws RunAbortedException if that is thrown on the loop; faults are not healed then
+   * @throws RunAbortedException if a task on the loop throws it; faults are then not healed
    * @throws IllegalStateException if a client breaks its contract, or the sink throws; faults that
    *     could not be healed are suppressed exceptions
    */
   public RunResult run() {
-    return perform(listSteps(FinalCheck.NONE, Optional.empty()));
+    return perform(listSteps(FinalCheck.NONE, /* recovery= */ Optional.empty()));
   }
 
   /**
@@ -180,7 +180,7 @@ public final class Runner {
     return new RunObservations(
         runResult,
         historyEndNanos,
-        cluster.sighting(),
+        cluster.sighting(), // the first violation of the system's own invariants
         settlingFailure,
         livenessFailure,
         clients.settings().availability());
@@ -211,7 +211,7 @@ public final class Runner {
     return ballast.filter(BallastLoad::hasViolation).isPresent();
   }
 
-  /** The faults so far, also after the run has thrown. Call it on the loop's thread. */
+  /** The faults so far, even if the run has thrown. Call it on the loop's thread. */
   public List<FaultRecord> faults() {
     List<FaultRecord> records =
         plan.operations().script().isPresent()
@@ -285,7 +285,7 @@ public final class Runner {
   }
 
   private void heal() {
-    cluster.clearUp();
+    cluster.clearUp(); // A simulation stops the background disturbances of its network.
     nemesisProcess.heal();
   }
 

@@ -43,7 +43,7 @@ public record ViolationHints(
           "counter", List.of("counter", "eventual-counter"), "grow-only-set", List.of("set-full"));
 
   /**
-   * Caps the time limit for the extra checks.
+   * Caps the time limit for the checks that test the hints.
    *
    * @param limits the limits of the original check
    */

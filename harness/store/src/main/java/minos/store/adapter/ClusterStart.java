@@ -69,7 +69,7 @@ final class ClusterStart {
     }
     roles
         .nodes(role -> role.use() == NodeRole.Use.SPARE)
-        .forEach(node -> servers.node(node).keepDown(true));
+        .forEach(node -> servers.node(node).keepDown(/* down= */ true));
     roles
         .nodes(role -> role.use() == NodeRole.Use.HELPER)
         .forEach(node -> servers.node(node).allowCleanExit());
@@ -104,8 +104,8 @@ final class ClusterStart {
 
   /**
    * How long a node runs before the next node starts. The first node of a role gets a head start,
-   * and so does each node that runs one of the role's commands other than the last. The last node
-   * never gets one.
+   * and if the role lists n commands, so do its first n - 1 nodes. The role's last node never gets
+   * one.
    */
   private Duration headStart(String node) {
     RoleDescription role = store.roleOf(node);
@@ -122,7 +122,7 @@ final class ClusterStart {
       boolean hasComposeRestartPolicy = role.autoRestarts(node) && !role.server().autoRestarts();
       if (hasComposeRestartPolicy) {
         exitCounts.put(node, 0);
-        servers.node(node).mayEnd(true);
+        servers.node(node).mayEnd(/* mayExit= */ true);
       }
     }
     if (store.hasRoles()) {
@@ -167,7 +167,7 @@ final class ClusterStart {
         if (node.state() == Node.State.GONE) {
           int exitCount = exitCounts.merge(name, 1, Integer::sum);
           if (exitCount > RESTARTS_MAX) {
-            node.mayEnd(false);
+            node.mayEnd(false); // Give up: the exit now counts as a failure.
           } else {
             node.start();
           }

@@ -64,7 +64,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final Optional<Members> members;
   private final ServerOutputWatch outputWatch;
 
-  /** For each role (the nodes of one program) that has a leader, by role name. */
+  /** A watch for each role (the nodes of one program) that has a leader, by role name. */
   private final Map<String, LeaderWatch> leaderWatches = new HashMap<>();
 
   private final Optional<ClientPrograms> programs;
@@ -73,7 +73,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final UnaryOperator<Client> answerGuard = AnswerGuard.wrapperForRun();
   private final RunKeys keys;
 
-  /** The current roles: a spare, which only a fault starts, moves to the role that it joins. */
+  /** The current roles. They change when a fault starts a spare node, which then joins a role. */
   private volatile Roles roles;
 
   /** The built-in client's driver, created lazily. */
@@ -179,8 +179,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   /**
-   * Verifies that clock faults work, and returns those that do not. Sends requests meanwhile, since
-   * some servers read their clocks only to handle a request.
+   * Tests whether clock faults work, and returns those that do not, each with the reason. Sends
+   * requests meanwhile, since some servers read their clocks only to handle a request.
    */
   @Override
   public Map<Capability, String> lacks() {

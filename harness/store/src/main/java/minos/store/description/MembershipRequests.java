@@ -15,8 +15,8 @@ import minos.store.request.RequestDescription;
 public record MembershipRequests(
     Map<Change, RequestDescription> changes, Optional<RequestDescription> listRequest) {
   /**
-   * This placeholder and {@link #MEMBER_ID} refer to the affected member; all others refer to the
-   * request's recipient.
+   * This placeholder and {@link #MEMBER_ID} refer to the affected member; all other placeholders
+   * refer to the server that receives the request.
    */
   public static final String MEMBER = "member";
 

@@ -50,7 +50,8 @@ final class EtcdClient implements Client {
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    DriverSettings.Server server = servers.get(Client.position(invocation, nodes, defaultServer));
+    int serverIndex = Client.position(invocation, nodes, defaultServer);
+    DriverSettings.Server server = servers.get(serverIndex);
     if (StoreOperations.objectKind(invocation).equals(EtcdRevisions.OBJECT_KIND)) {
       time.offload(
           () -> revisions.perform(invocation, server),

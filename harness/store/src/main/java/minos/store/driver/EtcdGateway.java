@@ -31,8 +31,8 @@ final class EtcdGateway implements AutoCloseable {
   private final HttpClientPool http;
 
   /**
-   * The auth tokens, by the node that issued them. Clients share logins, since each login takes
-   * etcd a tenth of a second.
+   * The auth tokens, by the node that issued them. Clients share logins, since etcd needs a tenth
+   * of a second for each.
    */
   private final Map<String, CompletableFuture<String>> tokens = new ConcurrentHashMap<>();
 

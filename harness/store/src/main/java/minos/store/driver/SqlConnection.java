@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Performs each operation as an SQL transaction.
  *
  * <p>An error before the commit is a definite failure only if nothing was written or a full
- * rollback is confirmed. Engines such as MyISAM apply each statement at once.
+ * rollback is confirmed. The confirmation is needed because engines such as MyISAM apply each
+ * statement at once, and cannot roll it back.
  */
 final class SqlConnection implements StoreConnection {
 

@@ -99,7 +99,7 @@ public enum StoreProtocol {
    */
   public Optional<String> addressProblem(String address) {
     try {
-      // The first two cases throw if the address is unusable.
+      // parseAddress and getDriver are called only because they throw for an unusable address.
       switch (this) {
         case REDIS -> {
           var ignored = RedisConnection.parseAddress(address);

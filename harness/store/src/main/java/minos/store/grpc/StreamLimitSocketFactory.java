@@ -40,6 +40,7 @@ final class StreamLimitSocketFactory extends SocketFactory {
         offset + SETTING_BYTES <= frame.limit();
         offset += SETTING_BYTES) {
       int valueOffset = offset + Short.BYTES;
+      // An unsigned value above Integer.MAX_VALUE reads as a negative int.
       if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS_ID && frame.getInt(valueOffset) < 0) {
         frame.putInt(valueOffset, Integer.MAX_VALUE);
       }

@@ -70,7 +70,7 @@ public record TlsSettings(
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keyManagers.init(keyStore, NO_PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), /* random= */ null);
     return new TlsSettings(context, ca, client.isPresent(), serverName);
   }
 

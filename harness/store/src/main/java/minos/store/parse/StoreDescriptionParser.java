@@ -115,7 +115,7 @@ public final class StoreDescriptionParser {
   private static boolean changesRoleCounts(
       StoreDescription store, Map<String, Integer> countsByRole) {
     if (!store.hasRoles()) {
-      // A count without a role has the key "". It does not change the description.
+      // A plain count, as in --nodes 5, has the role "". It does not change the description.
       return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
     }
     return !countsByRole.isEmpty() && !countsByRole.equals(store.nodeRoles().counts());
@@ -324,7 +324,7 @@ public final class StoreDescriptionParser {
     }
   }
 
-  /** The given name, or the file name without its extension. */
+  /** The value of the key {@code name}, or else the file name without its extension. */
   private static String name(YamlFields root) {
     return root.stringMatching(
             "name", NAME_REGEX, "use up to 60 letters, digits, spaces, dots, - and _")

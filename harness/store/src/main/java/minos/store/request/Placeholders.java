@@ -46,9 +46,10 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
 
   public static final String IP = "ip";
 
-  /** The number of a server within its role; {@code {number}} counts through all roles. */
+  /** The number of a server within its role; {@code {number}} counts across all roles. */
   public static final String INDEX = "index";
 
+  /** The placeholder for the first entry of {@code {members}}. */
   public static final String FIRST = "first";
 
   private static final List<String> SERVER_PLACEHOLDERS = List.of("id", "number", "address", DATA);

@@ -25,7 +25,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
   private static final int PAGE_BYTES = 4096;
   private static final long FILE_BYTES_MAX = 128L << 20;
 
-  /** Older changes cannot be lost, because the kernel has written them back by then. */
+  /** Older changes cannot be lost, because the kernel has already written them to disk. */
   private static final Duration MAX_UNSYNCED_AGE = Duration.ofSeconds(40);
 
   /**

@@ -16,7 +16,7 @@ import minos.local.ProcFolder;
 
 /**
  * Whether Minos can intercept system calls on this machine (see {@link ProcessSupervisor}). Probed
- * once with a small program.
+ * once with a small Perl script.
  *
  * @param whyCannotWatchFileCalls why Minos cannot watch system calls on files; empty if it can
  * @param whyCannotRedirectConnections why Minos cannot redirect connections; empty if it can
@@ -25,7 +25,8 @@ public record SupervisorProbe(
     Optional<String> whyCannotWatchFileCalls, Optional<String> whyCannotRedirectConnections) {
   /**
    * Creates a file, then connects to 127.0.0.1:0, which succeeds only if the connection is
-   * redirected. 2 is AF_INET, and 1 is SOCK_STREAM.
+   * redirected. In the script, 2 is AF_INET, 1 is SOCK_STREAM, and {@code pack} builds the {@code
+   * sockaddr_in}.
    */
   private static final String PERL_SCRIPT =
       "alarm 10; mkdir 'folder'; open(F, '>', 'folder/file'); socket(S, 2, 1, 0); connect(S,"

@@ -9,7 +9,7 @@ import minos.time.WallClock;
 
 /**
  * Models the metadata journal of ext4 and XFS, which orders all changes. A power loss drops only
- * the journal's tail. So once a change is durable, all earlier changes in any folder are too.
+ * the journal's tail. So once a change is durable, so are all earlier changes in any folder.
  */
 final class JournaledMetadata implements UnsyncedMetadata {
   private final List<MetadataChange> uncommitted = new ArrayList<>();

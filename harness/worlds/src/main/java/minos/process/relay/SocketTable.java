@@ -32,7 +32,7 @@ enum SocketTable {
    */
   private static final int ADDRESS_TAIL_LENGTH = "0100007F:0050".length();
 
-  /** The state column of a closed socket. Most lines have it, and are skipped without parsing. */
+  /** The state of a closed socket. Most lines have this state, and are skipped without parsing. */
   private static final String TIME_WAIT = " 06 ";
 
   static final String LISTEN = "0A";

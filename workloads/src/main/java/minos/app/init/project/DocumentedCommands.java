@@ -21,14 +21,15 @@ public record DocumentedCommands(Path folder) {
 
   /**
    * Matches a common start command ({@code ./start.sh}, {@code go run .}), or a command with an
-   * argument that looks like a port ({@code ./server 8001}).
+   * argument that looks like a port ({@code ./server 8001}). Variable assignments such as {@code
+   * ID=1} may precede either.
    */
   private static final Pattern START_COMMAND =
       Pattern.compile(
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
               + "|(\\.?/|\\$?\\w+/|(python3?|java|node) ).*\\b\\d{4,5})\\b.*");
 
-  /** The commands of a Procfile, each with the {@code PORT} that foreman gives it. */
+  /** The commands of a Procfile, each with the {@code PORT} that the tool foreman would set. */
   public static List<String> readProcfile(Path file) throws IOException {
     List<String> entries = lines(file).filter(line -> line.matches("[\\w-]+:.+")).toList();
     return IntStream.range(0, entries.size())
@@ -40,7 +41,8 @@ public record DocumentedCommands(Path folder) {
 
   /**
    * Returns the commands that may start servers, followed by the {@code curl} and {@code grpcurl}
-   * commands. If there is a Procfile, its name replaces the start commands.
+   * commands. If there is a Procfile, the word "Procfile" is returned instead of the start
+   * commands.
    */
   public List<String> find() throws IOException {
     List<String> lines = new ArrayList<>();

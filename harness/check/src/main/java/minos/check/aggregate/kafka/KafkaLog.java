@@ -95,7 +95,7 @@ final class KafkaLog {
     return byOffset.firstEntry().getValue();
   }
 
-  /** The messages that have committed, by offset. */
+  /** The committed messages, by offset. Omits those first seen by a poll that did not succeed. */
   List<KafkaSteps.Message> committedMessages() {
     return byOffset.values().stream()
         .filter(message -> message.isSend() || history.isOk(message.operation()))

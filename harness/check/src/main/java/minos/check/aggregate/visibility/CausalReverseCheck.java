@@ -19,7 +19,8 @@ public final class CausalReverseCheck {
   /**
    * Checks the history of one key.
    *
-   * @param strict whether reads may find only elements that were written
+   * @param strict whether it is a violation, rather than a note, to read an element that nobody
+   *     wrote or whose write failed
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);

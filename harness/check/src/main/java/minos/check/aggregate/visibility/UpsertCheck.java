@@ -33,7 +33,7 @@ public final class UpsertCheck {
     }
     // If no upsert was acknowledged, the id comes from the first non-empty read.
     Object expectedId = firstOkUpsert < 0 ? null : history.result(firstOkUpsert);
-    OptionalInt firstInvocation =
+    OptionalInt firstUpsertAt =
         history
             .operationsNamed("upsert")
             .filter(op -> !history.isFailed(op))
@@ -41,7 +41,7 @@ public final class UpsertCheck {
             .min();
     for (int read : history.okOperationsInCompletionOrder("read")) {
       boolean mayExist =
-          firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completedAt(read);
+          firstUpsertAt.isPresent() && firstUpsertAt.getAsInt() < history.completedAt(read);
       List<?> ids = history.resultList(read).orElse(List.of());
       if (expectedId == null && !ids.isEmpty()) {
         expectedId = ids.getFirst();

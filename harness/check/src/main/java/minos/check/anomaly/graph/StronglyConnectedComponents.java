@@ -103,7 +103,7 @@ public final class StronglyConnectedComponents {
     int componentStart = stackSize;
     do {
       componentStart--;
-      // A popped state then lowers no other low link, so Tarjan's "on the stack" test is needless.
+      // MAX_VALUE cannot lower any other low link, which replaces Tarjan's "on the stack" test.
       lowLink[stack[componentStart]] = Integer.MAX_VALUE;
     } while (stack[componentStart] != state);
     if (stackSize - componentStart > 1) {

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * Greedily schedules tasks (calls, or {@linkplain ValueChain chains} of them) on a register on
  * which only one value is written repeatedly. Each task has an earliest moment and a deadline.
  *
- * <p>Each write can restore the repeated value only once. The value is therefore restored only when
- * a task that needs it reaches its deadline, using the write with the earliest deadline.
- * Overwriting it is also delayed as long as possible. Harmless tasks run immediately: reads while
- * the value is present, and overwrites while it is absent. By an exchange argument, if this
- * schedule fails, every schedule fails.
+ * <p>Each write of the repeated value can restore that value only once. The value is therefore
+ * restored only when a task that needs it reaches its deadline, using the write with the earliest
+ * deadline. Overwriting it is also delayed as long as possible. Harmless tasks run immediately:
+ * reads while the value is present, and overwrites while it is absent. By an exchange argument, if
+ * this schedule fails, every schedule fails.
  */
 final class RepeatedValueSchedule {
 

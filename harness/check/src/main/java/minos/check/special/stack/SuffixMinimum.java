@@ -2,7 +2,10 @@ package minos.check.special.stack;
 
 import java.util.Arrays;
 
-/** A Fenwick tree for suffix minima, with O(log n) updates and queries. */
+/**
+ * A Fenwick tree for suffix minima, with O(log n) updates and queries. Positions are mirrored,
+ * which turns suffixes into the prefixes that such a tree supports.
+ */
 final class SuffixMinimum {
   private final int[] tree;
 

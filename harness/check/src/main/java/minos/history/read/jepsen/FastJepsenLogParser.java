@@ -36,7 +36,7 @@ final class FastJepsenLogParser {
     valueReader.skipBlanks();
     Op.Type type = valueReader.readType();
     valueReader.skipBlanks();
-    int fId = valueReader.readName();
+    int operationNameId = valueReader.readName();
     valueReader.skipBlanks();
     int valueId = valueReader.readValue();
     valueReader.skipBlanks();
@@ -53,7 +53,7 @@ final class FastJepsenLogParser {
             time,
             (int) process,
             type,
-            fId,
+            operationNameId,
             /* key= */ Values.NIL,
             valueId,
             /* extra= */ Values.NIL));

@@ -9,7 +9,8 @@ import java.util.Arrays;
  * The text before the event in a line of Jepsen's log, such as date and thread. Its form changed
  * over the years: {@code INFO jepsen.util - }, {@code INFO [2018-04-27 23:45:04,100] jepsen worker
  * 3 - jepsen.util } and {@code 2021-02-26 23:39:01,300{GMT} INFO [jepsen worker 1] jepsen.util: }.
- * It always ends with the name of the logger, which is {@code jepsen.print} in Jepsen 0.3.13.
+ * It always ends with the name of the logger: {@code jepsen.util} or, in Jepsen 0.3.13, {@code
+ * jepsen.print}.
  *
  * @param length the length in bytes; 0 if the line has no logger name
  * @param dateNanos the date in the prefix, or {@link #UNDATED}

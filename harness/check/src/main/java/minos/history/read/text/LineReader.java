@@ -64,8 +64,9 @@ public final class LineReader {
   }
 
   /**
-   * Returns the index of the next newline, or {@code end}. Kept separate because the JIT compiles a
-   * hot method much sooner than a long-running loop, which needs on-stack replacement.
+   * Returns the index of the next newline, or {@code end}. This is a method of its own because the
+   * JIT compiles a hot method much sooner than a long-running loop, which needs on-stack
+   * replacement.
    */
   public static int findNewline(byte[] bytes, int from, int end) {
     int at = from;
