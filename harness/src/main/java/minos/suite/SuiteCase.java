@@ -22,8 +22,8 @@ import minos.text.MinosCommandName;
  * @param isOptional whether to skip the case if it cannot run here
  * @param location the file and line that define the case: {@code smoke.yaml:12}
  * @param store the store's name in reports; defaults to the system name
- * @param validRunLimit the number of valid runs after which Minos stops looking for an expected,
- *     possibly flaky violation
+ * @param validRunLimit for a case that expects a violation: how many runs may miss it, by ending
+ *     valid, before Minos gives up
  * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
 public record SuiteCase(
@@ -54,13 +54,13 @@ public record SuiteCase(
   /** Matches the end of {@code my case [seed 3]}. */
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
-  /** Matches the seeds for parts of a run in a name or a title: {@code part-seed=faults=3}. */
+  /** Matches {@code part-seed=faults=3} (a separate seed for the faults) in a name or a title. */
   private static final Pattern PART_SEEDS = Pattern.compile(",? part[- ]seed[= ][\\w=,-]*\\w");
 
   /** The verdict that counts as passed. */
   public enum Expectation {
     VALID,
-    /** The case has a planted flaw, which Minos must find. */
+    /** The case has a planted or known bug, which Minos must find. */
     INVALID
   }
 
@@ -210,6 +210,7 @@ public record SuiteCase(
    * @param pattern {@code <classname> <name>}, where {@code *} stands for anything
    */
   public boolean matchesName(String pattern) {
+    // Quotes everything except the asterisks.
     String regex = "\\Q" + pattern.replace("*", "\\E.*\\Q") + "\\E";
     return Pattern.matches(regex, storeAndWorkloadId() + " " + title())
         || Pattern.matches(regex, systemAndWorkloadId() + " " + name);

@@ -20,21 +20,21 @@ final class SuiteGaps {
             .filter(each -> each.testCase().store().equals(store))
             .filter(each -> each.testCase().replay().isEmpty())
             .toList();
-    List<CaseRunResult> passed =
+    List<CaseRunResult> passedRuns =
         cases.stream()
             .filter(each -> each.status() == CaseStatus.PASSED)
             .flatMap(each -> each.lastAttempt().stream())
             .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
             .toList();
-    List<CaseRunResult> failed =
+    List<CaseRunResult> failedRuns =
         cases.stream()
             .flatMap(each -> each.lastAttempt().stream())
             .filter(run -> run.finding().isPresent() && !run.notTested().isEmpty())
             .toList();
-    return NotTested.union(passed.stream().map(CaseRunResult::notTested).toList()).stream()
-        .filter(gap -> !wasTestedByAny(passed, gap))
-        // If the store always fails after a fault, only failed runs have that fault.
-        .filter(gap -> gap.kind() != NotTested.Kind.FAULTS || !wasTestedByAny(failed, gap))
+    return NotTested.union(passedRuns.stream().map(CaseRunResult::notTested).toList()).stream()
+        .filter(gap -> !wasTestedByAny(passedRuns, gap))
+        // Failed runs count for faults: a fault that always breaks the store is in no passed run.
+        .filter(gap -> gap.kind() != NotTested.Kind.FAULTS || !wasTestedByAny(failedRuns, gap))
         .toList();
   }
 
@@ -55,7 +55,10 @@ final class SuiteGaps {
         .orElseGet(() -> !gap.isUntestedInRunWith(run.notTested()));
   }
 
-  /** A run omits gaps that do not apply to it: without faults, it does not list "failover". */
+  /**
+   * Whether the gap applies to the run. A run lists only gaps that apply: a run without faults does
+   * not list "failover", although it did not test it.
+   */
   private static boolean couldHaveTested(CaseRunResult run, NotTested gap) {
     return switch (gap.subject()) {
       case Subjects.FAILOVER ->

@@ -27,9 +27,9 @@ final class FullDiskHandling {
 
   /**
    * Whether a follower handles this request, rather than dropping it. With a full disk, the
-   * follower takes only no-op and membership entries, which are small and may help free space. It
-   * drops even those if they would leave a gap in its log, since rejecting them would cause endless
-   * resends.
+   * follower takes only no-op and membership entries, which are small and may help free space. If
+   * even those would leave a gap in its log, it drops the request silently: a rejection would make
+   * the leader resend the missing entries endlessly.
    */
   boolean accepts(Message.AppendRequest request) {
     boolean isFull = server.diskSpace() == DiskSpace.NONE;

@@ -72,8 +72,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Takes the next step of the active transfer, if any: "The prior leader fully updates the target
-   * server's log", then "sends a TimeoutNow request".
+   * Takes the next step of the active transfer, if any. From the dissertation: "The prior leader
+   * fully updates the target server's log", then "sends a TimeoutNow request".
    */
   void advance(LeaderState leadership) {
     if (activeTransfer.isPresent() && activeTransfer.get().term() == leadership.term()) {
@@ -125,8 +125,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Sends TimeoutNow. This ends the lease, since the target can now win without waiting for an
-   * election timeout.
+   * Sends TimeoutNow. This ends the leader's read lease, since the target can now win without
+   * waiting for an election timeout.
    */
   private void sendTimeoutNow(LeaderState leadership, NodeId target) {
     if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
@@ -154,7 +154,7 @@ final class LeadershipTransfer {
             activeTransfer.get().request(), "the leader lost its leadership before the transfer");
       }
     }
-    // Only a planted flaw keeps the transfer active.
+    // Only a deliberate bug, switched on by the rules, keeps the transfer active.
     if (activeTransfer.isPresent() && server.rules().transferEndsOnStepDown()) {
       activeTransfer = Optional.empty();
     }

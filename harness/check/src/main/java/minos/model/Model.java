@@ -114,7 +114,7 @@ public interface Model<S> {
    * Returning false is always safe, but slower.
    */
   default boolean onlyReads(Call call) {
-    boolean mayWrite = access(call).map(Access::leaves).orElse(true);
-    return !mayWrite;
+    Optional<Boolean> writes = access(call).map(Access::leaves);
+    return writes.isPresent() && !writes.get();
   }
 }

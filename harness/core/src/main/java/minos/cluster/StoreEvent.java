@@ -21,7 +21,7 @@ public record StoreEvent(Kind kind, String node) {
     FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,
-    /** Any other fault was healed. */
+    /** A fault was healed, other than by a {@link #RESTART}. */
     HEAL,
     /** A node has logged a line that matches a trigger pattern. */
     LOG_LINE,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happened to one fault, for faults.json. All times are nanoseconds since the run began.
  *
- * @param value the nodes that the fault hit (possibly none), or each node with its change
+ * @param value the nodes that the fault hit (possibly none), or what it did to each node
  * @param errors errors during injection and healing
  * @param exposure whether the fault hit its intended target, and whether clients could have noticed
  */
@@ -86,8 +86,8 @@ public record FaultRecord(
 
   /** The label of the actual fault: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
-    // A run confines data loss to a fixed minority, so it may redirect a fault away from the nodes
-    // that the user named. The label then names the nodes that were hit.
+    // In a run, only a fixed minority of the nodes may lose data, so such a fault may hit other
+    // nodes than the user named. The label then names the nodes that were hit.
     boolean mayBeRedirected = fault.losesData() && fault.target() instanceof ExplicitTargetNodes;
     if (mayBeRedirected && !nodes().isEmpty()) {
       return Fault.onNodes(fault.type(), nodes().stream().sorted().toList()).label();
@@ -100,7 +100,7 @@ public record FaultRecord(
     return value == null ? null : value.storedForm();
   }
 
-  /** Whether the fault hit its intended target: the leader, or a disk that the server wrote to. */
+  /** Whether the fault hit its target, such as the leader or a disk that the server wrote to. */
   public boolean effective() {
     return proven() && exposure.ineffectiveReason().isEmpty();
   }

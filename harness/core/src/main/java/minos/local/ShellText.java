@@ -11,8 +11,8 @@ public final class ShellText {
   private ShellText() {}
 
   /**
-   * Quotes one argument if necessary. Uses no backslashes, which {@link CommandSplitter} does not
-   * interpret by default.
+   * Quotes one argument if necessary. A single quote becomes {@code '"'"'}. That avoids
+   * backslashes, which {@link CommandSplitter} does not interpret by default.
    */
   public static String quote(String text) {
     return SAFE_UNQUOTED.matcher(text).matches() ? text : "'" + text.replace("'", "'\"'\"'") + "'";

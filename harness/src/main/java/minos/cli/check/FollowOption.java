@@ -91,7 +91,7 @@ final class FollowOption {
       long invoked = types.getOrDefault(Op.Type.INVOKE, 0L);
       long ok = types.getOrDefault(Op.Type.OK, 0L);
       long fail = types.getOrDefault(Op.Type.FAIL, 0L);
-      counts.put(f, new Counts(invoked, ok, fail, invoked - ok - fail));
+      counts.put(f, new Counts(invoked, ok, fail, /* info= */ invoked - ok - fail));
     });
     return counts;
   }

@@ -33,10 +33,12 @@ import minos.time.Durations;
 
 /**
  * Prints the results of a hunt: one line for each flaw (a planted bug) as soon as its trials (runs)
- * are done. A flaw is <em>reached</em> if it took effect, and <em>caught</em> if a detector
- * reported it. The <em>control</em> is the store without a flaw.
+ * are done. A flaw is <em>reached</em> if it took effect, and <em>caught</em> if a detector (a
+ * check, such as that of the history) reported it. The <em>control</em> is the store without a
+ * flaw.
  */
 final class HuntPrinter {
+  /** Has the width of each column of {@link #printHeader}. */
   private static final TextTable TABLE = new TextTable(4, 7, 18, 9, 31, 30, 0);
 
   private static final int UNKNOWN_REASONS_SHOWN = 3;
@@ -260,7 +262,7 @@ final class HuntPrinter {
             .formatted(reached, formatRuns(row.trials()), flaw);
   }
 
-  /** Returns all examples of false alarms, but only the first example of a flaw. */
+  /** Returns all examples of the control, but only the first example of a flaw. */
   private static List<FlawResult.Example> examplesToPrint(FlawResult row) {
     return row.isControl() ? row.examples() : List.of(row.examples().getFirst());
   }
@@ -268,6 +270,7 @@ final class HuntPrinter {
   private void printByVisibility(List<FlawResult> flaws) {
     SortedMap<String, List<FlawResult>> groups = new TreeMap<>();
     for (FlawResult row : flaws) {
+      // A flaw's "sights" are the places where it can show, such as the history of the clients.
       for (String visibility : system.sights().getOrDefault(row.flaw(), Set.of())) {
         groups.computeIfAbsent(visibility, unused -> new ArrayList<>()).add(row);
       }
@@ -288,7 +291,8 @@ final class HuntPrinter {
     String counts =
         "flaws visible in %s: %d of %d caught, %d by the history alone"
             .formatted(visibility, caughtFlawCosts.size(), rows.size(), caughtByHistory);
-    return middle >= caughtFlawCosts.size()
+    boolean lacksMedian = middle >= caughtFlawCosts.size();
+    return lacksMedian
         ? counts
         : "%s; median effort for a catch: %s, %s sim, %s"
             .formatted(

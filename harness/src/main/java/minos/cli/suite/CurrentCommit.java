@@ -38,6 +38,7 @@ record CurrentCommit(String hash) {
    */
   static Optional<String> hashFor(SuitePlan plan) {
     File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
+    // resolveSibling("") is like getParent(), but never null.
     Path folder = program.isFile() ? program.toPath().resolveSibling("") : Path.of("");
     return find(System.getenv(), folder).map(CurrentCommit::hash);
   }

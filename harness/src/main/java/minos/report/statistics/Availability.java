@@ -9,7 +9,7 @@ import minos.history.Op;
 import minos.report.FaultPeriod;
 import minos.report.picture.OperationSpan;
 
-/** How available the system was to clients during a run. */
+/** How available the system was to clients during a run. Times are in nanoseconds. */
 public final class Availability {
   private static final long SLICE_MIN_NANOS = 250_000_000L;
   private static final long SLICES_MAX = 1_000_000;
@@ -20,7 +20,7 @@ public final class Availability {
   /** End times of the same operations, in the order of {@link #okStarts}. */
   private final long[] okEnds;
 
-  /** {@code earliestEnd[i] = min(okEnds[i..])}. */
+  /** {@code earliestEndFrom[i] = min(okEnds[i..])}. */
   private final long[] earliestEndFrom;
 
   private final long sliceNanos;

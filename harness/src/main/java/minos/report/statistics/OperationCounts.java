@@ -8,6 +8,8 @@ import minos.history.Columns;
  * The number of operations in a history by outcome, and the number of objects.
  *
  * @param info operations with unknown outcome, including those that never completed
+ * @param keys the number of objects: keys of operations or, if there are more, keys inside
+ *     transactions
  */
 public record OperationCounts(long ok, long fail, long info, long keys) {
 

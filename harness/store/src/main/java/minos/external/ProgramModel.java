@@ -98,7 +98,8 @@ public final class ProgramModel
 
   /** Returns the part of a request after the state: a comma, the fields, the closing brace. */
   private String serialize(Call call) {
-    // A call's argument carries its client process, except in ProgramWorkload's trial calls.
+    // A call's argument carries its client process, except when ProgramWorkload tries the model
+    // out.
     Call.ByProcess byProcess =
         call.argument() instanceof Call.ByProcess wrapped
             ? wrapped
@@ -136,6 +137,7 @@ public final class ProgramModel
             + " \"why\"}");
   }
 
+  /** Stops the program, and returns why its answers cannot be trusted; empty if they can. */
   @Override
   public Optional<String> failure() {
     return process.finish();

@@ -68,8 +68,9 @@ public class ExecSystem implements SystemUnderTest {
   }
 
   /**
-   * The default faults. Includes partitions only if all of the store's worlds support them, and
-   * omits the faults that the store's guarantees exclude.
+   * The default faults. Includes partitions if the store's plain processes can be partitioned. A
+   * store that cannot run as processes only needs peers for that. Omits the faults that the store's
+   * guarantees exclude.
    */
   @Override
   public Optional<String> faults() {
@@ -103,6 +104,7 @@ public class ExecSystem implements SystemUnderTest {
     return StoreWorld.of(world).removeLeftovers(abandonedRuns);
   }
 
+  /** Ignores the choices: without a description, there are no variables or roles to set. */
   @Override
   public SystemUnderTest choosing(StoreChoices choices) {
     return this;

@@ -49,8 +49,8 @@ sealed interface UserContainers {
     }
 
     /**
-     * Collects unstarted containers, including dependencies. Skips other Startables, whose state is
-     * unknown.
+     * Collects unstarted containers, including dependencies. Skips Startables that are not
+     * containers, since they do not tell whether they run.
      */
     private static void addUnstarted(Startable startable, Set<GenericContainer<?>> unstarted) {
       if (startable instanceof GenericContainer<?> container
@@ -113,7 +113,7 @@ sealed interface UserContainers {
     private Optional<ContainerState> findRunning(String service) {
       return compose
           .getContainerByServiceName(service)
-          .or(() -> compose.getContainerByServiceName(service + "-1"))
+          .or(() -> compose.getContainerByServiceName(service + "-1")) // its first container
           .filter(ContainerState::isRunning);
     }
   }

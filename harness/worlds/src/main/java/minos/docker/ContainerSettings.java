@@ -15,8 +15,8 @@ import java.util.Map;
  * @param workingFolder the server's working directory; empty for the image's default
  * @param image the container's image; empty for the cluster's image
  * @param moreData additional data folders
- * @param watchedCalls whether Minos intercepts the server's system calls; also requires the full
- *     command
+ * @param watchedCalls whether Minos intercepts the server's system calls; the {@link ContainerSpec}
+ *     must then give the full command, too
  */
 public record ContainerSettings(
     boolean settableClocks,
@@ -48,7 +48,7 @@ public record ContainerSettings(
         settableClocks, hostNames, readOnly, user, workingFolder, image, /* moreData= */ List.of());
   }
 
-  /** Creates the settings of a container whose system calls are not watched. */
+  /** Creates the settings of a container whose system calls are not intercepted. */
   public ContainerSettings(
       boolean settableClocks,
       List<String> hostNames,

@@ -21,12 +21,15 @@ import minos.time.Polling;
  * down, so clients get "connection refused" and know that nothing was sent.
  */
 final class PortForward implements AutoCloseable {
+  /** A port inside the pod; see {@link #startPodForwarders}. */
   private static final int FIRST_FORWARDER_PORT = 65_200;
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * A wrapper script that kills kubectl when stdin closes. So kubectl ends when Minos exits, even
-   * after kill -9.
+   * A script that runs its arguments, the kubectl command, and kills that child once {@code cat}
+   * sees stdin (copied to descriptor 3) close. So kubectl ends when Minos exits, even after kill
+   * -9.
    */
   private static final String EXIT_WITH_MINOS_SCRIPT =
       "exec 3<&0; \"$@\" >/dev/null 2>&1 & child=$!; { cat <&3; kill $child; } >/dev/null 2>&1 &"
@@ -101,7 +104,7 @@ final class PortForward implements AutoCloseable {
                         .detached()));
       }
     } catch (FaultNotInjected e) {
-      // Clients are refused until the next attempt.
+      // kubectl could not be started. Clients are refused until the next attempt.
     }
   }
 

@@ -10,18 +10,21 @@ import minos.local.OwnerProcess;
 import minos.local.UniqueNumber;
 import minos.log.MinosLog;
 
-/** A namespace that Minos makes for one run, and removes afterwards. */
+/**
+ * A namespace that Minos makes for one run, and removes afterwards. Here, {@link FaultNotInjected}
+ * means that a kubectl command failed.
+ */
 public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   /**
-   * A dedicated account: Kubernetes creates the default account late, and rejects pods until it
-   * exists.
+   * The pods' service account. Minos creates its own, because Kubernetes creates the default
+   * account late, and rejects pods whose account does not exist yet.
    */
   public static final String SERVICE_ACCOUNT = "minos";
 
   /**
-   * An environment variable for Minos when it runs in the pods of a Kubernetes job: the {@code
-   * name/uid} of the job's namespace. Deleting that namespace also deletes the namespaces that the
-   * pods created.
+   * The environment variable that is set if Minos itself runs in a Kubernetes job. It holds the
+   * {@code name/uid} of the job's namespace. That namespace owns the ones created here, so deleting
+   * it deletes them, too.
    */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
@@ -69,11 +72,13 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
    * an empty reference.
    */
   static List<Object> ownerReferences(String reference) {
-    String[] parts = reference.split("/", 2);
-    return parts.length < 2
+    String[] nameAndUid = reference.split("/", 2);
+    return nameAndUid.length < 2
         ? List.of()
         : List.of(
-            Kubectl.newManifest("v1", "Namespace").put("name", parts[0]).put("uid", parts[1]));
+            Kubectl.newManifest("v1", "Namespace")
+                .put("name", nameAndUid[0])
+                .put("uid", nameAndUid[1]));
   }
 
   /**

@@ -17,7 +17,7 @@ public final class PrometheusText {
     return unlabelled(name, "counter", help, value);
   }
 
-  /** Adds several values of one metric, distinguished by labels. */
+  /** Adds several values of one metric, keyed by their formatted {@linkplain #label labels}. */
   public PrometheusText labelled(
       String name, String type, String help, Map<String, Long> byLabels) {
     addHeader(name, type, help);

@@ -58,7 +58,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    * How far the log reached when the slot was written. A shorter log at the next start means lost
    * entries.
    *
-   * @param firstSegment first segment in use
+   * @param firstSegment the number of the first segment (log file) in use
    * @param lastSegment last segment; 0 if there is none yet
    * @param batchCount number of batches in the log, one per fsync
    */
@@ -118,7 +118,8 @@ public final class TermAndVoteFile implements AutoCloseable {
     boolean takeSecond =
         first.isEmpty() || (second.isPresent() && second.get().sequence > first.get().sequence);
     Slot latest = takeSecond ? second.orElseThrow() : first.orElseThrow();
-    TermAndVoteFile voteFile = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
+    int latestSlotIndex = takeSecond ? 1 : 0;
+    TermAndVoteFile voteFile = new TermAndVoteFile(file, latest, latestSlotIndex);
     if (first.isEmpty() || second.isEmpty()) {
       int damagedSlotNumber = first.isEmpty() ? 1 : 2;
       logger.accept(
@@ -136,7 +137,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     return latest;
   }
 
-  /** Writes a slot; it is durable when this returns. */
+  /** Writes the content to both slots; one of them is durable when this returns. */
   void write(Slot slot) throws IOException {
     byte[] bytes = encode(slot);
     int otherSlotIndex = 1 - latestSlotIndex;

@@ -263,7 +263,9 @@ final class CheckBenchCommand implements Callable<Integer> {
     out.printRow(name, verdict.validity(), firstMillis, bestMillis);
   }
 
-  /** Reads all logs first, so that only checking is measured. */
+  /**
+   * Measures the check of Jepsen's logs. Reads them all first, so that only checking is measured.
+   */
   private void measureLogs(Path folder) throws IOException, BadArguments {
     List<Columns> histories = new ArrayList<>();
     try {

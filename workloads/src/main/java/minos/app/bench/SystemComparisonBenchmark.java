@@ -14,7 +14,7 @@ import java.util.Map;
  * @param systems the reference store first
  */
 record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
-  private static final int WARM_UP_OUTSTANDING = 64;
+  private static final int WARM_UP_REQUESTS_IN_FLIGHT = 64;
 
   /** Runs puts and reads before the first measurement, so that the JVMs compile their code. */
   void warmUp(Duration time) throws IOException {
@@ -22,16 +22,16 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
       for (BenchCluster system : systems) {
         BenchResult ignored =
             system.measure(
-                new BenchLoad(kind, WARM_UP_OUTSTANDING, /* warmUp= */ Duration.ZERO, time));
+                new BenchLoad(kind, WARM_UP_REQUESTS_IN_FLIGHT, /* warmUp= */ Duration.ZERO, time));
       }
     }
   }
 
   void run(List<Integer> outstanding, Duration time, int rounds) throws IOException {
     for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
-      for (int outstandingCount : outstanding) {
+      for (int requestsInFlight : outstanding) {
         measure(
-            new BenchLoad(kind, outstandingCount, /* warmUp= */ time, /* duration= */ time),
+            new BenchLoad(kind, requestsInFlight, /* warmUp= */ time, /* duration= */ time),
             rounds);
       }
     }

@@ -15,6 +15,7 @@ import minos.report.WordWrap;
  */
 final class FlawText {
   private static final String CARD_INDENT = " ".repeat(8);
+  private static final int ID_WIDTH = 6;
   private static final int LABEL_WIDTH = 12;
 
   private FlawText() {}
@@ -36,7 +37,7 @@ final class FlawText {
 
   private static List<String> summary(Card card, int columns) {
     List<String> lines = new ArrayList<>();
-    lines.addAll(WordWrap.hanging("  " + pad(card.id(), 6), card.title(), columns));
+    lines.addAll(WordWrap.hanging("  " + pad(card.id(), ID_WIDTH), card.title(), columns));
     lines.addAll(WordWrap.hanging(CARD_INDENT + "when:   ", card.schedule(), columns));
     lines.addAll(WordWrap.hanging(CARD_INDENT + "source: ", card.citation(), columns));
     return lines;

@@ -34,8 +34,9 @@ import minos.sim.SimProgramEnvironment;
 /**
  * Runs a reference store {@link Replica} in the simulation.
  *
- * <p>Replaces a real server's event loop, disk thread and sockets. Ticks only when the core needs
- * it. Writes made during an fsync are batched into the next fsync (group commit).
+ * <p>Replaces a real server's event loop, disk thread and sockets. It advances the clock of the
+ * Raft core (a tick) only at an input or a deadline, not periodically. Writes made during an fsync
+ * are batched into the next fsync (group commit).
  */
 public final class SimulatedKvServer implements SimProgram {
   /** The retry delay for allocating a log segment on a full disk. */
@@ -55,12 +56,15 @@ public final class SimulatedKvServer implements SimProgram {
   private final QueuedSnapshotOperations snapshots;
   private final Replica replica;
   private final EventRecorder eventRecorder;
+
+  /** The random id of this server's disk, which changes if the disk is wiped. */
   private final long incarnation;
+
   private final int expirySpeedup;
   private final Optional<MonitoredServer> serverMonitor;
 
   // Sequence numbers of log writes: the last one buffered, and the last one handed to an fsync.
-  private long lastStagedWrite;
+  private long lastBufferedWrite;
   private long lastSubmittedWrite;
   private boolean isAllocationRetryScheduled;
   private boolean isStateMachineBusy;
@@ -134,7 +138,7 @@ public final class SimulatedKvServer implements SimProgram {
     host.write(EVENTS_FILE, () -> event.toJson(millis, nanos, self));
   }
 
-  /** A message between servers, with its sender's incarnation: the random id of its disk. */
+  /** A message between servers, with its sender's incarnation. */
   private record PeerMessage(long incarnation, Message message) {}
 
   public RaftCore.Status status() {
@@ -204,8 +208,8 @@ public final class SimulatedKvServer implements SimProgram {
    * deadline, if needed.
    */
   private void finishStep() {
-    if (!diskThread.isCommitting() && lastStagedWrite > lastSubmittedWrite) {
-      lastSubmittedWrite = lastStagedWrite;
+    if (!diskThread.isCommitting() && lastBufferedWrite > lastSubmittedWrite) {
+      lastSubmittedWrite = lastBufferedWrite;
       diskThread.commit(log::commit, this::onDurable);
     }
     alarm.update();
@@ -256,7 +260,7 @@ public final class SimulatedKvServer implements SimProgram {
     public void persist(Effect.Write write) {
       eventRecorder.recordWrite(write);
       log.stage(write);
-      lastStagedWrite = write.number();
+      lastBufferedWrite = write.number();
     }
 
     @Override

@@ -19,8 +19,9 @@ import minos.check.aggregate.visibility.SubkeyOrderCheck;
 import minos.check.aggregate.visibility.UpsertCheck;
 
 /**
- * All aggregate checks, by name. A check named after a Jepsen checker gives the same verdict as
- * Jepsen. Stricter variants are selected by options, as in {@code set:strict}.
+ * All aggregate checks, by name. They test properties such as totals or lost elements, without
+ * searching for an order of the operations. A check named after a Jepsen checker gives the same
+ * verdict as Jepsen. Stricter variants are selected by options, as in {@code set:strict}.
  */
 public final class AggregateChecks {
   private static final String STRICT = "strict";
@@ -69,7 +70,7 @@ public final class AggregateChecks {
               Scope.OBJECT,
               CounterCheck::run,
               "every read is between the sum of acknowledged additions and that of all additions"),
-          // Maelstrom's checks follow. Of these, Jepsen has only unique-ids.
+          // The checks from here to kafka are Maelstrom's. Of these, Jepsen has only unique-ids.
           withoutOptions(
               "unique-ids", Scope.HISTORY, UniqueIdsCheck::run, "no generated id is repeated"),
           withoutOptions("echo", Scope.HISTORY, EchoCheck::run, "every echo returns its payload"),

@@ -37,7 +37,7 @@ final class EventualCounterCheck {
       int operation = Events.operationOf(event);
       boolean isCompletion = Events.isCompletion(event);
       if (history.f(operation).equals("add")) {
-        counter.widenBounds(operation, isCompletion);
+        counter.widenBoundsAtInvocation(operation, isCompletion);
       } else if (isCompletion && history.isOk(operation)) {
         counter.checkBounds(operation);
       }
@@ -62,7 +62,7 @@ final class EventualCounterCheck {
     }
   }
 
-  private void widenBounds(int add, boolean isCompletion) {
+  private void widenBoundsAtInvocation(int add, boolean isCompletion) {
     if (!isCompletion && !history.isFailed(add)) {
       upperBound = Math.addExact(upperBound, Math.max(0, delta(add)));
       lowerBound = Math.addExact(lowerBound, Math.min(0, delta(add)));
@@ -90,10 +90,10 @@ final class EventualCounterCheck {
     for (FinalReads.FinalValue finalValue : finalValues) {
       long value = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
       long unacknowledgedPart = Math.subtractExact(value, acknowledgedSum);
-      Optional<Boolean> isPossible = indeterminateSums.contains(unacknowledgedPart);
-      if (isPossible.isEmpty()) {
+      Optional<Boolean> isPossibleIfKnown = indeterminateSums.contains(unacknowledgedPart);
+      if (isPossibleIfKnown.isEmpty()) {
         findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
-      } else if (!isPossible.get()) {
+      } else if (!isPossibleIfKnown.get()) {
         findings.addViolation(
             Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
                 .formatted(finalValue.node(), value, acknowledgedSum, describeUnknownRange()),

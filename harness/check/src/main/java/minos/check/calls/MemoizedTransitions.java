@@ -41,6 +41,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private static final long STATE_BYTES = 160;
   private static final long ELEMENT_BYTES = 16;
 
+  private static final int UNASSIGNED = -1;
+
   private final Model<S> model;
   private final List<Call> callByKind;
   private final boolean[] onlyReads;
@@ -65,16 +67,19 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final int initial;
   private long estimatedBytes;
 
-  /** The one state number of all appended strings that no read can match; ILLEGAL if none yet. */
-  private int unobservedState = ILLEGAL;
+  /**
+   * In a string register with appends, all strings that can never lead to a value that was read
+   * share this state number; see {@link ObservedStrings}.
+   */
+  private int unobservedState = UNASSIGNED;
 
   private boolean hasMergedStates;
 
   /**
    * Creates an empty cache.
    *
-   * @param observedStrings the values that calls found in an appendable string, including future
-   *     calls
+   * @param observedStrings the strings that any call, even a later one, has read from a string
+   *     register
    */
   MemoizedTransitions(Model<S> model, List<Call> callByKind, ObservedStrings observedStrings) {
     this.model = model;
@@ -96,6 +101,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
    * registers; in other models, a write may change just part of the state.
    */
   private static boolean overwrites(Model<?> model, Call call) {
+    // An access "leaves" a value if it writes, and "finds" one if it reads or compares.
     Predicate<Access> isBlindWrite = access -> access.leaves() && !access.finds();
     return model instanceof OneValue && model.access(call).filter(isBlindWrite).isPresent();
   }
@@ -179,7 +185,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
   @Override
   public boolean observesState(int kind) {
     Call call = callByKind.get(kind);
-    return call.known()
+    boolean hasKnownOutcome = call.known();
+    return hasKnownOutcome
         && switch (model) {
           case OneValue value -> value.access(call).filter(Access::finds).isPresent();
           case Counter counter -> isReadWithResult(kind);
@@ -225,7 +232,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   public void retainOnly(BitSet kept) {
     inUse.and(kept);
     inUse.set(initial);
-    unobservedState = ILLEGAL;
+    unobservedState = UNASSIGNED;
     lastAssignedNumber = 0;
     numberByState.values().removeIf(number -> !inUse.get(number));
     IntStream.range(0, states.size())
@@ -248,7 +255,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (!observedStrings.isNeverObserved(state)) {
       return internExact(state);
     }
-    if (unobservedState == ILLEGAL) {
+    if (unobservedState == UNASSIGNED) {
       unobservedState = internExact(state);
     }
     if (!state(unobservedState).equals(state)) {

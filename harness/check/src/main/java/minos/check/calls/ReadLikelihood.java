@@ -7,8 +7,8 @@ import java.util.Objects;
 import minos.model.Call;
 
 /**
- * Learns which calls of a user's model tend to leave the state unchanged. It groups calls by their
- * name and, if it is a boolean, by their result, since a transfer that returns {@code false}
+ * Learns which calls of a user's model tend to leave the state unchanged. It groups calls by name,
+ * and calls with a boolean result also by that result, since a transfer that returns {@code false}
  * usually acts as a read.
  */
 final class ReadLikelihood {
@@ -37,6 +37,7 @@ final class ReadLikelihood {
     excessChanges[groupOfKind[kind]] += changedState ? 1 : -CHANGES_PER_READ;
   }
 
+  /** Calls count as reads at first, as if one step had already left the state unchanged. */
   boolean isLikelyRead(int kind) {
     return excessChanges[groupOfKind[kind]] < CHANGES_PER_READ;
   }

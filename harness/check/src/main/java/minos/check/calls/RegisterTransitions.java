@@ -8,13 +8,14 @@ import minos.history.DenseNumbering;
 import minos.history.Indices;
 
 /**
- * The state transitions of a register: each call reads a value, writes one, or both. The states are
- * the values.
+ * The state transitions of a register: each call reads a value, writes one, or both. Values are
+ * numbered, and the state is the number of the current value. Calls of one <em>kind</em> expect and
+ * write the same values.
  *
  * @param expected for each kind of call, the value that it must find, or {@link #ANY}
  * @param written for each kind of call, the value that it writes; {@link #ANY} if it writes none
  * @param valueCount the number of values
- * @param names names of values
+ * @param names formats a value, given its number
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterTransitions(
@@ -23,9 +24,11 @@ public record RegisterTransitions(
   /** The placeholder for a call that expects no particular value, or writes none. */
   public static final int ANY = -1;
 
+  private static final int NO_WRITE = ANY;
+
   /**
-   * Merges calls with equal expected and written values into one kind. Requires that each call is
-   * still its own kind.
+   * Merges calls with equal expected and written values into one kind. Requires that the arrays are
+   * still indexed by call, with a separate kind for each.
    */
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
@@ -58,17 +61,17 @@ public record RegisterTransitions(
     if (expected[kind] != ANY && expected[kind] != state) {
       return ILLEGAL;
     }
-    return written[kind] == ANY ? state : written[kind];
+    return written[kind] == NO_WRITE ? state : written[kind];
   }
 
   @Override
   public boolean onlyReads(int kind) {
-    return written[kind] == ANY;
+    return written[kind] == NO_WRITE;
   }
 
   @Override
   public boolean isBlindWrite(int kind) {
-    return expected[kind] == ANY && written[kind] != ANY;
+    return expected[kind] == ANY && written[kind] != NO_WRITE;
   }
 
   @Override
@@ -99,8 +102,8 @@ public record RegisterTransitions(
 
   /**
    * For each value, the last rank (position among the object's events) at which a call may read it;
-   * -1 if never. A crashed {@code cas(x, y)} may take effect at any time, so {@code x} is needed
-   * for as long as {@code y} is.
+   * -1 if never. A crashed {@code cas(x, y)} (one of unknown outcome) may take effect at any time,
+   * so {@code x} is needed for as long as {@code y} is.
    */
   public int[] lastNeededRanks(Calls calls) {
     int[] lastRankByValue = new int[valueCount()];
@@ -114,7 +117,7 @@ public record RegisterTransitions(
       if (!calls.isCrashed(call)) {
         lastRankByValue[expected[kind]] =
             Math.max(lastRankByValue[expected[kind]], calls.returned()[call]);
-      } else if (written[kind] != ANY) {
+      } else if (written[kind] != NO_WRITE) {
         crashedCasKinds.add(kind);
       }
     }

@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An operation of a simulated history that has begun but not ended. */
 final class OpenOperation {
+  /** The simulated client; as in Jepsen, it gets a new process number after a crash. */
   final int worker;
+
   final int process;
 
   /** Whether its outcome will be unknown. */
@@ -18,7 +20,7 @@ final class OpenOperation {
   @Nullable Object result;
   boolean failed;
 
-  /** State saved at the invocation, used later to choose a provably wrong result. */
+  /** A number that the object saves at the invocation, mainly to choose a provably wrong result. */
   long stateAtInvocation;
 
   OpenOperation(int worker, int process, boolean crashes, long invokedAt) {

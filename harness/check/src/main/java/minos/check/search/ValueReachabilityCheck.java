@@ -7,9 +7,10 @@ import minos.check.calls.RegisterTransitions;
 import minos.history.Indices;
 
 /**
- * Detects dead ends of the linearizability search early, by checking that each open register call
- * can still see its expected value. The value must be current or have an available writer. That
- * writer may be open, crashed (of unknown outcome), or invoked later but before the reader returns.
+ * Detects dead ends of the linearizability search early, by checking that each open (invoked, not
+ * yet returned) register call can still see its expected value. The value must be current or have
+ * an available writer. That writer may be open, crashed (of unknown outcome), or invoked later but
+ * before the reader returns.
  */
 final class ValueReachabilityCheck {
   private final RegisterTransitions register;
@@ -40,6 +41,7 @@ final class ValueReachabilityCheck {
   /**
    * Whether every open call that has not taken effect may still find its value.
    *
+   * @param configuration the state and the calls that have taken effect; see {@link SearchMoves}
    * @param rank the position of the next event in the history
    */
   boolean areAllReachable(long[] configuration, int rank) {

@@ -113,9 +113,8 @@ final class KnossosObjectWriter {
   }
 
   private String toEdn(@Nullable Object value) {
-    return value == null && initialValueEdn.equals(NIL_KEYWORD)
-        ? NIL_KEYWORD
-        : EdnText.value(value);
+    boolean encodesNilAsKeyword = initialValueEdn.equals(NIL_KEYWORD);
+    return value == null && encodesNilAsKeyword ? NIL_KEYWORD : EdnText.value(value);
   }
 
   /**

@@ -13,6 +13,7 @@ import minos.history.read.text.LineReader;
  * UTF-16 if the output of a command goes to a file.
  */
 final class Utf16ToUtf8Converter extends InputStream {
+  private static final int BOM_BYTES_MAX = 3;
   private static final int BUFFER_CHARS = 1 << 13;
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -28,8 +29,8 @@ final class Utf16ToUtf8Converter extends InputStream {
 
   /** Removes any byte-order mark, and converts UTF-16 input to UTF-8. */
   static BufferedInputStream toUtf8WithoutBom(BufferedInputStream in) throws IOException {
-    in.mark(3);
-    byte[] head = in.readNBytes(3);
+    in.mark(BOM_BYTES_MAX);
+    byte[] head = in.readNBytes(BOM_BYTES_MAX);
     in.reset();
     // This skips only a UTF-8 mark. The UTF-16 decoder consumes its own.
     in.skipNBytes(LineReader.byteOrderMarkLength(head, 0, head.length));

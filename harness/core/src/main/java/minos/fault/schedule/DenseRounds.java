@@ -14,8 +14,8 @@ import minos.generate.Seed;
 
 /**
  * The rounds (short sequences of faults) of {@code --fault-schedule dense}; {@link
- * DenseRoundChooser} picks each one. Steps wait for store events or multiples of the election time,
- * so a faster store gets more faults.
+ * DenseRoundChooser} picks each one. Between faults, a round waits for events in the store, or for
+ * a multiple of the time that an election takes, so a faster store gets more faults.
  *
  * @param selectedFaults all faults that may be drawn
  */
@@ -66,8 +66,8 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
     DenseRoundChooser.Choice choice = new DenseRoundChooser(targets, past, nanos).choose();
     List<RoundStep> steps = new ArrayList<>(retryFailedRestarts(view));
     steps.addAll(choice.steps());
-    // A blackout (a power loss of all nodes) may be skipped or repeated. It keeps the seed, so that
-    // this does not change the later rounds.
+    // A blackout (a power loss of all nodes) may be skipped or repeated. It does not advance the
+    // seed, so the later rounds get the same seeds either way.
     Seed nextSeed = choice.kind() == PastRounds.RoundKind.BLACKOUT ? seed : seed.next();
     return Optional.of(
         new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, choice.past())));

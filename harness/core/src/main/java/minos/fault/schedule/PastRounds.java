@@ -24,7 +24,7 @@ record PastRounds(
 
   static final PastRounds NONE = new PastRounds(Map.of(), Map.of(), Map.of(), Optional.empty());
 
-  /** A fault kind still untested after this many rounds is no longer preferred. */
+  /** Rounds prefer an untested entry of {@code --faults} until it has had this many tries. */
   private static final int TRIES_MAX = 5;
 
   /** The kinds of rounds that have a limit or a quota. */
@@ -34,8 +34,8 @@ record PastRounds(
     /** A long outage of the leader. */
     LONG_ISOLATION,
     /**
-     * A {@link SuccessionRound}, which forces a chosen follower to lead, or an {@link OutageRound}
-     * in its place.
+     * A {@link SuccessionRound}, which forces a chosen follower to lead. An {@link OutageRound}
+     * that is drawn instead of one also has this kind.
      */
     SUCCESSION,
     /** Repeated interruptions of one follower's catch-up. */
@@ -81,11 +81,11 @@ record PastRounds(
         .toList();
   }
 
-  private boolean hasTriesLeft(NamedFaults kind) {
-    return typesOf(kind).mapToInt(type -> triesByType.getOrDefault(type, 0)).sum() < TRIES_MAX;
+  private boolean hasTriesLeft(NamedFaults named) {
+    return typesOf(named).mapToInt(type -> triesByType.getOrDefault(type, 0)).sum() < TRIES_MAX;
   }
 
-  private static Stream<FaultType> typesOf(NamedFaults kind) {
-    return kind.faults().stream().map(Fault::type).distinct();
+  private static Stream<FaultType> typesOf(NamedFaults named) {
+    return named.faults().stream().map(Fault::type).distinct();
   }
 }

@@ -21,7 +21,7 @@ public final class ClockOffsetCorrection {
   /** A busy node's reply delay can look like an offset of up to this size. */
   private static final long TOLERANCE_NANOS = 100 * NANOS_PER_MILLI;
 
-  /** Offsets beyond the tolerance in nanoseconds, by node and time of the run. */
+  /** The offsets beyond the tolerance, by node and time of measurement; all in nanoseconds. */
   private final Map<String, NavigableMap<Long, Long>> offsets = new HashMap<>();
 
   private ClockOffsetCorrection() {}
@@ -41,8 +41,8 @@ public final class ClockOffsetCorrection {
 
   /** Whether a node's clock was right at a time, given in nanoseconds since the run began. */
   boolean wasAccurate(String node, long nanos) {
-    Long skewedAt = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
-    return skewedAt == null || skewedAt > nanos + MEASUREMENT_GAP_MAX_NANOS;
+    Long nextSkewNanos = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
+    return nextSkewNanos == null || nextSkewNanos > nanos + MEASUREMENT_GAP_MAX_NANOS;
   }
 
   private NavigableMap<Long, Long> offsetsOf(String node) {
@@ -64,11 +64,11 @@ public final class ClockOffsetCorrection {
     long earliestMatch =
         nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : NO_MATCH;
     for (Map.Entry<Long, Long> offsetAtTime : offsetsOf(node).entrySet()) {
-      long nanos = nodeNanos - offsetAtTime.getValue();
+      long correctedNanos = nodeNanos - offsetAtTime.getValue();
       boolean isNearMeasurement =
-          Math.abs(nanos - offsetAtTime.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2;
-      if (nanos >= lowerBound && isNearMeasurement) {
-        earliestMatch = Math.min(earliestMatch, nanos);
+          Math.abs(correctedNanos - offsetAtTime.getKey()) <= MEASUREMENT_GAP_MAX_NANOS / 2;
+      if (correctedNanos >= lowerBound && isNearMeasurement) {
+        earliestMatch = Math.min(earliestMatch, correctedNanos);
       }
     }
     return earliestMatch == NO_MATCH ? Math.max(nodeNanos, previousNanos) : earliestMatch;

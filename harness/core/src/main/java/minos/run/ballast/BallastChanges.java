@@ -13,8 +13,8 @@ import minos.run.BallastLimits;
  */
 final class BallastChanges {
   /**
-   * The key count grows as sqrt(changes): 1,400 keys after 10,000 changes. This keeps the final
-   * reads short.
+   * One in {@code keys / KEY_GROWTH_SCALE} changes adds a key, so the key count grows as
+   * sqrt(changes): 1,400 keys after 10,000 changes. This keeps the final reads short.
    */
   private static final int KEY_GROWTH_SCALE = 100;
 
@@ -30,6 +30,7 @@ final class BallastChanges {
   /** Keeps a long run from filling the disks. Large values stop at half this limit. */
   private static final long TOTAL_BYTES_MAX = 256 << 20;
 
+  private static final int NEW_KEY_ONE_IN_MIN = 4;
   private static final int LARGE_VALUE_ONE_IN = 40;
   private static final int LARGEST_VALUE_ONE_IN = 10;
   private static final int MEDIUM_VALUE_ONE_IN = 8;
@@ -42,7 +43,7 @@ final class BallastChanges {
   private final int maxValueBytes;
   private final boolean supportsDeletes;
 
-  /** Whether a value of the maximum size came back altered; such a value is then written first. */
+  /** Whether {@link BallastProbe} saw the maximum size corrupted; that size is then sent first. */
   private final boolean suspectsCorruption;
 
   private Seed seed;
@@ -63,12 +64,12 @@ final class BallastChanges {
   BallastLedger.Change next() {
     totalBytes += OVERHEAD_BYTES;
     List<BallastLedger.Key> keys = ledger.keys();
-    if (suspectsCorruption && !hasAcknowledgedEvenKey(keys)) {
+    if (suspectsCorruption && !hasAcknowledgedWriteOnceKey(keys)) {
       return write(ledger.addKey(), maxValueBytes, maxValueBytes);
     }
     boolean mayBeLarge = maxValueBytes > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2;
     boolean isLarge = mayBeLarge && oneIn(LARGE_VALUE_ONE_IN);
-    boolean addsKey = oneIn(Math.max(4, keys.size() / KEY_GROWTH_SCALE));
+    boolean addsKey = oneIn(Math.max(NEW_KEY_ONE_IN_MIN, keys.size() / KEY_GROWTH_SCALE));
     Optional<BallastLedger.Key> existingKey =
         addsKey ? Optional.empty() : pickKeyToOverwrite(isLarge);
     if (existingKey.isEmpty()) {
@@ -95,7 +96,7 @@ final class BallastChanges {
     return write(ledger.addKey(), MEDIUM_BYTES, MEDIUM_BYTES);
   }
 
-  private static boolean hasAcknowledgedEvenKey(List<BallastLedger.Key> keys) {
+  private static boolean hasAcknowledgedWriteOnceKey(List<BallastLedger.Key> keys) {
     return IntStream.range(0, keys.size())
         .anyMatch(at -> at % 2 == 0 && keys.get(at).isAcknowledged());
   }

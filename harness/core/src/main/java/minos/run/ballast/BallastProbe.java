@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes which ballast (background writes outside the history) a store accepts, before any fault:
  * an integer, a delete, and strings of growing size. Rejected sizes are excluded. A size that comes
- * back corrupted is kept, so the run can reproduce the corruption.
+ * back corrupted stays allowed, so the run can reproduce the corruption.
  */
 public final class BallastProbe {
   /** An upper bound on the probe's operations. */
@@ -36,6 +36,9 @@ public final class BallastProbe {
 
   /** A new cluster may still have to elect its leader. */
   private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(15);
+
+  /** For a store with fast failover, the first write times out after this many failover times. */
+  private static final int FIRST_WRITE_FAILOVERS_MAX = 4;
 
   /** How long a store with stale reads may take to show a change. */
   private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(1);
@@ -86,10 +89,12 @@ public final class BallastProbe {
   private Result findLimits(BallastLimits requested) {
     long startNanos = time.nanos();
     long failoverNanos = cluster.takeover().toNanos();
-    long deadline = startNanos + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * failoverNanos);
+    long deadline =
+        startNanos
+            + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), FIRST_WRITE_FAILOVERS_MAX * failoverNanos);
     Optional<String> failure = roundTrip(INTEGER_SIZE);
     while (failure.isPresent() && time.nanos() < deadline && !cluster.isExtinct()) {
-      if (isStoppedDuringRetryDelay()) {
+      if (pauseAndCheckStopped()) {
         break;
       }
       failure = roundTrip(INTEGER_SIZE);
@@ -97,7 +102,7 @@ public final class BallastProbe {
     if (failure.isPresent()) {
       String reason = "a write of key %d failed at the start (%s)".formatted(key, failure.get());
       return new Result(
-          BallastLimits.unsupported(reason), /* mayHaveBrokenStore= */ !cluster.deaths().isEmpty());
+          BallastLimits.unsupported(reason), /* mayHaveBrokenStore= */ hasAnyServerExited());
     }
     boolean canDelete =
         requested.supportsDeletes()
@@ -130,7 +135,7 @@ public final class BallastProbe {
                 .formatted(BallastLimits.formatSize(size), failure.get());
         return new Result(
             new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.of(reason)),
-            /* mayHaveBrokenStore= */ mayHaveStored || !cluster.deaths().isEmpty());
+            /* mayHaveBrokenStore= */ mayHaveStored || hasAnyServerExited());
       }
       acceptedBytes = size;
     }
@@ -144,9 +149,10 @@ public final class BallastProbe {
   }
 
   /**
-   * Whether the first string came back truncated. Other wrong results, such as 0, only mean that
-   * strings are unsupported. A value cut at its dash ({@code k1v1} of {@code k1v1-Qm3x}) does not
-   * count: a {@code \w+} pattern in the store description causes that.
+   * Whether a string came back truncated. For the smallest size, only truncation counts as
+   * corruption: other wrong results, such as 0, just mean that strings are unsupported. A value cut
+   * at its dash ({@code k1v1} of {@code k1v1-Qm3x}) does not count: a {@code \w+} pattern in the
+   * store description causes that.
    */
   private boolean isTruncated(@Nullable Object readValue, int size) {
     String written = new BallastValue(key, /* version= */ 1, size).content().toString();
@@ -180,7 +186,11 @@ public final class BallastProbe {
         break;
       }
     }
-    return Optional.of(cluster.deaths().isEmpty() ? errors.getFirst() : "a server exited");
+    return Optional.of(hasAnyServerExited() ? "a server exited" : errors.getFirst());
+  }
+
+  private boolean hasAnyServerExited() {
+    return !cluster.deaths().isEmpty();
   }
 
   private Optional<String> readUntil(Predicate<@Nullable Object> isExpected) {
@@ -191,7 +201,7 @@ public final class BallastProbe {
       if (isOk && isExpected.test(read.value())) {
         return Optional.empty();
       }
-      if (time.nanos() >= deadline || isStoppedDuringRetryDelay()) {
+      if (time.nanos() >= deadline || pauseAndCheckStopped()) {
         wrongRead = isOk ? Optional.of(read) : Optional.empty();
         return Optional.of(
             isOk
@@ -202,7 +212,7 @@ public final class BallastProbe {
   }
 
   /** Waits for the retry delay; returns true, at once, if the run is stopped. */
-  private boolean isStoppedDuringRetryDelay() {
+  private boolean pauseAndCheckStopped() {
     return time.await(RETRY_DELAY, isStopped);
   }
 }

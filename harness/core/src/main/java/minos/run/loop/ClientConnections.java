@@ -18,8 +18,8 @@ import minos.time.Time;
  * Opens the clients of processes. With pipelining, several processes share one client and
  * connection, and send without waiting for earlier responses.
  *
- * <p>After an unknown outcome, a process gets a new connection; the other processes join it at
- * their next reconnect.
+ * <p>After an unknown outcome, a process gets a new connection. The processes that shared the old
+ * one move to the new one when they next reconnect.
  */
 final class ClientConnections {
   private static final Duration PREPARATION_TIMEOUT = Duration.ofSeconds(30);
@@ -47,7 +47,8 @@ final class ClientConnections {
         IntStream.range(0, plan.clients().concurrency())
             .mapToObj(slot -> open(slot, /* process= */ slot))
             .toList();
-    // Warm up with the first of the final reads. Their generator may pause once before it.
+    // Warm up with the first of the final reads. Look two steps ahead, since the generator's first
+    // step may be a pause.
     int stepsMax = 2;
     List<Invocation> reads =
         Lookahead.peekOperations(

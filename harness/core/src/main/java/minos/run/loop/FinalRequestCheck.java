@@ -36,8 +36,9 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private static final int INDEX_MARGIN = 3_000_000;
 
   /**
-   * Retries each operation type that succeeded during the run and is not a final read, and records
-   * which go unanswered. Runs only after successful final reads, and not in scripted replays.
+   * Sends each kind of operation ({@code f}) that succeeded during the run, except the kinds that
+   * the final reads use, and records which go unanswered. Runs only after successful final reads,
+   * and not in scripted replays.
    *
    * @param remainingLoad supplies a fresh operation for each attempt, since a store may reject
    *     duplicates
@@ -51,7 +52,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     }
     Map<String, String> errorsByF = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
-    long clientEventCount = 2 * result.totalCounts().invoked();
+    long clientEventCount = 2 * result.totalCounts().invoked(); // invocations and completions
     long index = clientEventCount + INDEX_MARGIN;
     for (List<Invocation> requests : sampleRequests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
@@ -83,14 +84,14 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   }
 
   /** Sends requests until a server answers one; returns "" on an answer, or else the last error. */
-  private String sendUntilAnswered(List<Invocation> requests, long index, long limitNanos) {
+  private String sendUntilAnswered(List<Invocation> requests, long firstIndex, long limitNanos) {
     long deadline = time.nanos() + limitNanos;
     String error = "";
     for (int attempt = 0; !isStopped.getAsBoolean(); attempt++) {
       int process = UNUSED_PROCESS + attempt;
       int requestIndex = attempt % requests.size();
       Invocation request = requests.get(requestIndex);
-      Optional<Completion> completion = send(request, index + requestIndex, process);
+      Optional<Completion> completion = send(request, firstIndex + requestIndex, process);
       if (completion.filter(reply -> isAnswer(request, reply)).isPresent()) {
         return "";
       }
@@ -99,7 +100,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
               .map(reply -> String.valueOf(reply.extra().getOrDefault("error", "unknown outcome")))
               .orElse("no answer");
       if (time.nanos() >= deadline || time.await(RETRY_DELAY, isStopped)) {
-        return error;
+        return error; // out of time, or stopped during the delay
       }
     }
     return error;

@@ -81,10 +81,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       // A write counts from its completion, and a read from its invocation.
       boolean isCompletion = Events.isCompletion(columns.event(event));
       if (isCompletion) {
-        microOps(columns.argument(operation), "w")
+        registerValuePairs(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {
-        microOps(columns.result(operation), "r")
+        registerValuePairs(columns.result(operation), "r")
             .forEach(read -> {
               String register = String.valueOf(read.getFirst());
               boolean isFirstAccess = seenRegisters.add(register);
@@ -118,19 +118,19 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     }
     Set<Object> written = new HashSet<>();
     for (int operation = 0; operation < columns.size(); operation++) {
-      microOps(columns.argument(operation), "w").forEach(written::add);
+      registerValuePairs(columns.argument(operation), "w").forEach(written::add);
     }
     return mostFrequent(
         IntStream.range(0, columns.size())
             .filter(columns::isOk)
             .boxed()
-            .flatMap(operation -> microOps(columns.result(operation), "r"))
+            .flatMap(operation -> registerValuePairs(columns.result(operation), "r"))
             .filter(read -> read.getLast() != null && !written.contains(read))
             .map(List::getLast));
   }
 
   /** The [register, value] pairs of a transaction's reads ("r") or writes ("w"). */
-  private Stream<List<?>> microOps(int valueId, String opType) {
+  private Stream<List<?>> registerValuePairs(int valueId, String opType) {
     return columns.values().get(valueId) instanceof List<?> steps
         ? steps.stream()
             .filter(step -> step instanceof List<?> parts && parts.size() == MICRO_OP_LENGTH)
@@ -153,7 +153,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     if (certificate instanceof Certificate.UnwrittenValue unwritten) {
       return Optional.ofNullable(unwritten.value());
     }
-    // A counter read that no addition explains may have returned the initial count.
+    // A counter read that is too high may have returned the initial count. The bound is 0 if no
+    // addition can precede the read, and -1 if no number of additions gives its result.
     if (certificate instanceof Certificate.Miscounted miscounted
         && miscounted.isTooHigh()
         && miscounted.bound() <= 0) {

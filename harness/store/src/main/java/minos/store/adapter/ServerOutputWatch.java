@@ -120,7 +120,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
           ? OptionalLong.of(term)
           : OptionalLong.empty();
     } catch (FaultNotInjected e) {
-      return OptionalLong.empty();
+      return OptionalLong.empty(); // The node's state could not be read.
     }
   }
 }

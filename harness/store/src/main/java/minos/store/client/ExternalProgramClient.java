@@ -9,8 +9,8 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that pipelines operations to the user's client program. It switches to another program
- * instance when the target server changes.
+ * A client that sends operations to the user's client program, without waiting for earlier answers.
+ * It switches to another program instance when the target server changes.
  */
 public final class ExternalProgramClient implements Client {
 

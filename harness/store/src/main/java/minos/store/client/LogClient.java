@@ -23,7 +23,7 @@ final class LogClient extends OffsetTrackingClient {
   private final Map<String, Long> endOffsets;
 
   /** For each assigned log, the offset that this client reads next. */
-  private Map<String, Long> positions = new TreeMap<>();
+  private Map<String, Long> nextOffsets = new TreeMap<>();
 
   LogClient(Client delegate, Time time, Map<String, Long> endOffsets) {
     super(delegate, time);
@@ -42,13 +42,13 @@ final class LogClient extends OffsetTrackingClient {
       // A plain send has one [log, message] pair; a transactional send has a list of pairs.
       case "send" -> send(op, List.of(arguments), done);
       case "send-commit", "send-abort" -> send(op, arguments, done);
-      case "poll" -> readOnce(new Poll(op, positions), done);
+      case "poll" -> readOnce(new Poll(op, nextOffsets), done);
       case "poll-all" -> {
         Map<String, Long> fromBeginning = startOffsets(endOffsets.keySet(), /* known= */ Map.of());
         readToEnd(new Poll(op, fromBeginning), done);
       }
       // The only other operation is "assign", whose arguments are the logs.
-      default -> assign(op, startOffsets(arguments, positions), done);
+      default -> assign(op, startOffsets(arguments, nextOffsets), done);
     }
   }
 
@@ -86,7 +86,7 @@ final class LogClient extends OffsetTrackingClient {
         new Poll(op, new TreeMap<>(assigned)),
         answer -> {
           if (answer.type() == Op.Type.OK) {
-            positions = assigned;
+            nextOffsets = assigned;
           }
           done.accept(new Completion(answer.type(), op.value(), answer.extra()));
         });

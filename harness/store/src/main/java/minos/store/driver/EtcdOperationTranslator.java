@@ -49,6 +49,7 @@ record EtcdOperationTranslator(
     Object objectKind = op.extra().getOrDefault("object", "register");
     return switch (objectKind.toString()) {
       case "register" -> ofRegister(op, prefix + "register/" + OperationArguments.key(op));
+      // A register whose changes clients watch.
       case "watched" ->
           ofRegister(op, prefix + EtcdClientWatch.PREFIX + OperationArguments.key(op));
       case "set" -> ofSet(op, prefix + "set/" + OperationArguments.key(op) + "/");

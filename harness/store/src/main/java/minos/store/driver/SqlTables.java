@@ -75,7 +75,8 @@ final class SqlTables {
         boolean ignored = statement.execute(withRunPrefix(isSqlServer ? forSqlServer(sql) : sql));
       }
       requiredTablesExist = true;
-      // The table for ballast (background data) comes last and may fail: only it needs TEXT.
+      // The table for ballast (background data) comes last, since creating it may fail: no other
+      // table needs the type TEXT.
       String ballastSql =
           product.matches("MySQL|MariaDB")
               ? CREATE_BALLAST_TABLE.replace("TEXT", "MEDIUMTEXT")

@@ -110,8 +110,8 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> memberTemplate =
         Placeholders.optionalTemplate(root, "member", placeholders.namesForServer());
     List<String> knownPlaceholders = placeholders.namesForCommand(memberTemplate.isPresent());
-    boolean needsSingleCommand = !hasImage && !isAttached() && root.elements("command").size() < 2;
-    if (needsSingleCommand) {
+    boolean needsCommand = !hasImage && !isAttached();
+    if (needsCommand && root.elements("command").size() <= 1) {
       // Called only for its error if the command is missing.
       String unused =
           root.requiredString("command", /* example= */ "./store --port {client} --data {data}");
@@ -172,6 +172,7 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> powerOnCommand = Optional.empty();
     for (YamlFields power : root.sections("power")) {
       power.requireKnownKeys("off", "on");
+      // Called only for its error if "off" is missing.
       String unused = power.requiredString("off", /* example= */ "virsh destroy {host}");
       List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
       powerOffCommand = Placeholders.optionalTemplate(power, "off", knownPlaceholders);
@@ -296,7 +297,8 @@ final class ServerDescriptionParser {
 
   private List<String> dataFolders() {
     String advice = "use a folder in the container, such as /var/lib/store";
-    return root.stringsMatching("data", "(/[^/{}:\\x00]+)+/?", advice).stream()
+    String absolutePathRegex = "(/[^/{}:\\x00]+)+/?"; // without placeholders or colons
+    return root.stringsMatching("data", absolutePathRegex, advice).stream()
         .map(folder -> Path.of(folder).toString())
         .distinct()
         .toList();

@@ -28,18 +28,21 @@ public final class StoreCommandFactory {
    */
   public static LocalProgram create(
       List<String> argv, Path folder, Map<String, String> environment) {
-    Path programs = folder.resolve(PROGRAMS_FOLDER).toAbsolutePath();
-    if (!Files.isDirectory(programs)) {
+    Path programsFolder = folder.resolve(PROGRAMS_FOLDER).toAbsolutePath();
+    if (!Files.isDirectory(programsFolder)) {
       return new LocalProgram(argv, folder, environment);
     }
     Map<String, String> variables = new TreeMap<>();
-    variables.put(PATH, programs + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
+    variables.put(
+        PATH, programsFolder + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
     variables.putAll(environment);
     // Java looks programs up in its own PATH, not the child's, so look in the folder here.
     List<String> resolvedArgv = new ArrayList<>(argv);
     if (!argv.isEmpty() && !argv.getFirst().contains("/")) {
-      Path program = programs.resolve(argv.getFirst());
-      resolvedArgv.set(0, Files.isExecutable(program) ? program.toString() : argv.getFirst());
+      Path program = programsFolder.resolve(argv.getFirst());
+      if (Files.isExecutable(program)) {
+        resolvedArgv.set(0, program.toString());
+      }
     }
     return new LocalProgram(resolvedArgv, folder, variables);
   }

@@ -86,7 +86,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
   default void ready(Predicate<String> shouldRestart) {}
 
   /**
-   * Self-tests the given nodes' clocks and timers while clients send requests.
+   * Tests whether faults can change these nodes' clocks and timers, while clients send requests.
    *
    * @return the unavailable clock faults, with reasons
    */

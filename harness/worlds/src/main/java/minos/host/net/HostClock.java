@@ -34,6 +34,7 @@ final class HostClock {
 
   /** Returns a shell command that waits until a time, which must be less than a second ahead. */
   static String sleepUntilScript(long time) {
+    // The script removes the decimal point (or comma) from the time, which gives microseconds.
     return """
     left=$((%d - ${EPOCHREALTIME/[.,]/}))
     if [ $left -gt 0 ]; then sleep $(printf 0.%%06d $left); fi

@@ -65,6 +65,7 @@ final class PacketFaultScripts {
   }
 
   private static String lossScript(Map<String, Long> permilleByPeer) {
+    // Two rules for each peer: the first only counts its packets, and the second drops some.
     String rules =
         permilleByPeer.entrySet().stream()
             .map(peer ->
@@ -90,6 +91,7 @@ final class PacketFaultScripts {
                 "tc filter add dev $dev parent %s protocol ip prio 1 u32 match ip dst %s/32 flowid %1$s20\n"
                     .formatted(ROOT_HANDLE, peer))
             .collect(Collectors.joining());
+    // $dev is the interface that leads to the first peer; %2$s is the root handle.
     // Replace only the kernel's default qdisc (handle 0). Any other qdisc would not come back when
     // ours is removed. Class 20 gets the packets to the peers, and class 10 all other packets.
     return """
@@ -189,7 +191,10 @@ final class PacketFaultScripts {
       long packets = Long.parseLong(line.group("packets"));
       // Each peer has two rules: one counts all its packets, and the other drops some.
       boolean isDropRule = line.group("drop") != null;
-      LossStats counts = isDropRule ? new LossStats(0, packets) : new LossStats(packets, 0);
+      LossStats counts =
+          isDropRule
+              ? new LossStats(/* arrived= */ 0, packets)
+              : new LossStats(packets, /* dropped= */ 0);
       losses.merge(
           line.group("peer"),
           counts,
@@ -207,7 +212,7 @@ final class PacketFaultScripts {
             Long.parseLong(queue.group("packets")),
             Long.parseLong(queue.group("dropped")),
             Long.parseLong(queue.group("overlimits")))
-        : new QueueStats(/* kind= */ "", 0, 0, 0);
+        : new QueueStats(/* kind= */ "", /* packets= */ 0, /* dropped= */ 0, /* overlimits= */ 0);
   }
 
   private static String probability(long permille) {

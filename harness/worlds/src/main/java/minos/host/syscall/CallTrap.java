@@ -19,6 +19,7 @@ import minos.time.RealTime;
  * <p>A call's <em>kind</em> is its name, file pattern and preceding call: {@code fsync *.wal after
  * write}. The target is a call of a fixed kind, the n-th call, or a random call. A fault either
  * waits a few seconds for it, or is <em>armed</em>: its trap stays set while later faults proceed.
+ * A <em>hit</em> is a call that triggered a trap.
  */
 final class CallTrap {
   /**
@@ -28,8 +29,11 @@ final class CallTrap {
   private static final Pattern NEEDS_SPACE =
       Pattern.compile("(write|allocate|create|rename|link) ");
 
-  /** Matches a UUID in a fault script from version 0.4.0, which masked only the UUID's numbers. */
-  private static final Pattern OLD_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
+  /**
+   * Matches a UUID in a file pattern of version 0.4.0, such as {@code *-a*-*f-*-*}. That version
+   * replaced only the UUID's numbers with {@code *}, not the whole UUID.
+   */
+  private static final Pattern PARTLY_MASKED_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
 
   private static final long IDLE_NANOS = 1_000_000_000;
 
@@ -47,7 +51,9 @@ final class CallTrap {
   private final RealTime sinceTrapSet = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
-  private final boolean skipsFirstFile;
+
+  private final boolean skipsFirstFile; // see isOnFirstFile
+
   private String firstFilePattern = "";
   private int callCount;
   private long lastCallNanos;
@@ -82,8 +88,9 @@ final class CallTrap {
     if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
       trappedThread = callerThread;
       CallPoint point = target.withKind(kind.get());
-      // Random targets avoid the kinds with many hits. Faults at the n-th call often hit a node
-      // that is catching up, so counting them would steer crashes away from catch-ups.
+      // Random targets avoid the kinds with many hits. Faults at the n-th call often strike a
+      // follower that is catching up, so counting their hits would steer random targets away
+      // from the calls of a catch-up.
       if (!targetsNthCall()) {
         statistics.recordHit(point);
       }
@@ -115,10 +122,10 @@ final class CallTrap {
     boolean hasFixedKind = !target.kind().startsWith(CallPoint.ANY_KIND_PREFIX);
     if (hasFixedKind) {
       return target.kind().equals(kind)
-          || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
+          || PARTLY_MASKED_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
-    if (wasIdle && isArmedStall()) {
-      return true; // this call probably begins an election or a catch-up, which the stall prolongs
+    if (wasIdle && isArmedDelay()) {
+      return true; // this call probably begins an election or a catch-up, which the delay prolongs
     }
     if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
@@ -165,7 +172,7 @@ final class CallTrap {
   }
 
   /** Whether the fault is armed, and only delays the call. */
-  private boolean isArmedStall() {
+  private boolean isArmedDelay() {
     return target.timing() == CallPoint.Timing.ARMED && target.action() == CallPoint.Action.GO_ON;
   }
 }

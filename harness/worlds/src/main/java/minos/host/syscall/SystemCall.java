@@ -55,7 +55,7 @@ enum SystemCall {
   static final boolean IS_X86 = System.getProperty("os.arch").matches("amd64|x86_64");
   static final boolean IS_ARM = System.getProperty("os.arch").equals("aarch64");
 
-  /** The numbers of the calls that {@code filter.pl} makes: prctl, seccomp and sendmsg. */
+  /** The numbers of prctl, seccomp and sendmsg, for {@code filter.pl}, which launches servers. */
   static final String LAUNCHER_CALL_NUMBERS = IS_X86 ? "157,317,46" : "167,277,211";
 
   private static final Map<Integer, SystemCall> BY_NUMBER =
@@ -102,15 +102,15 @@ enum SystemCall {
   /** The index of the first argument that names the target. */
   final int targetArgument;
 
-  SystemCall(Effect effect, int x86, int arm, Target target) {
-    this(effect, x86, arm, target, /* targetArgument= */ 0);
+  SystemCall(Effect effect, int x86Number, int armNumber, Target target) {
+    this(effect, x86Number, armNumber, target, /* targetArgument= */ 0);
   }
 
-  SystemCall(Effect effect, int x86, int arm, Target target, int targetArgument) {
+  SystemCall(Effect effect, int x86Number, int armNumber, Target target, int targetArgument) {
     this.targetArgument = targetArgument;
     this.effect = effect;
     // IS_ARM is not yet initialized while the constants are built.
-    this.number = System.getProperty("os.arch").equals("aarch64") ? arm : x86;
+    this.number = System.getProperty("os.arch").equals("aarch64") ? armNumber : x86Number;
     this.target = target;
   }
 

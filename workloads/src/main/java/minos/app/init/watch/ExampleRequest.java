@@ -19,7 +19,7 @@ import minos.store.request.TextTemplate;
 sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
   String LOCAL_HOST_REGEX = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
-  /** The server address in the requests that {@link RequestProbe} sends. */
+  /** Where {@link RequestProbe} sends requests; the placeholder is the client port. */
   String PROBE_ADDRESS = "127.0.0.1:{client}";
 
   /** Separates the parts of {@link #text}. */
@@ -62,15 +62,16 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   default ExampleRequest withPlaceholder(String token, String placeholder) {
     // Also replace the token's Base64 padding.
     String padding = placeholder.contains(TextTemplate.BASE64_MODIFIER) ? "=*" : "";
-    // Matches up to the last occurrence that is a whole word, and not the name in a placeholder.
+    String longestPrefix = "(?s)(.*)";
+    String wordStart = "(?<![\\w-])";
+    // The token must not be the name in a placeholder: {key}, {client} or {...|base64}.
+    String wordEndOutsidePlaceholder = "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)";
     String lastMatchRegex =
-        "(?s)(.*)(?<![\\w-])"
-            + Pattern.quote(token)
-            + "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)"
-            + padding;
+        longestPrefix + wordStart + Pattern.quote(token) + wordEndOutsidePlaceholder + padding;
     return withText(text().replaceFirst(lastMatchRegex, "$1" + placeholder));
   }
 
+  /** Splits text at the punctuation of URLs and JSON. */
   static List<String> tokenize(String text) {
     return Stream.of(text.replace("{request-id}", "").split("[/?&={}\\[\\]\"':,]"))
         .map(String::strip)

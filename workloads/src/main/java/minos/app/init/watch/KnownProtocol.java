@@ -13,6 +13,7 @@ import minos.text.Base64Text;
 
 /** The protocols with a built-in client. Each is detected by its response to a probe message. */
 enum KnownProtocol {
+  /** Probed with PING. A reply starts with + or $, and an error with -. */
   REDIS("*1\r\n$4\r\nPING\r\n", "[+$-].*", "6379"),
   /** Not probed with {@code /version}, which etcd's peer port would answer, too. */
   ETCD(
@@ -57,7 +58,7 @@ enum KnownProtocol {
     }
   }
 
-  /** A write for Redis or etcd, with the same text as key and as value. */
+  /** A write for Redis (SET) or etcd (put), with the same text as key and as value. */
   private String writeRequest() {
     String value = RequestProbe.PROBE_VALUE;
     String json = "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(Base64Text.encode(value));

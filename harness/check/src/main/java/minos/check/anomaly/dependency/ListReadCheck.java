@@ -107,6 +107,7 @@ final class ListReadCheck {
     finder.report(kind, read.transaction(), key, read.list(), why, otherTransactions);
   }
 
+  /** Reports a read that skips or reorders some of one transaction's appends. */
   void reportTornWrite(int key, int writer, ListRead read) {
     finder.anomalies.add(
         FoundAnomaly.of(

@@ -10,16 +10,16 @@ import java.util.SplittableRandom;
 
 /**
  * Ordering constraints that {@link SerialOrderSearch} learns from dead ends. That search builds an
- * order by <em>placing</em> (appending) one transaction at a time. At a dead end, it proposes
- * reversing each choice involved. This class picks the untried reversal that is latest in the
- * order, or a random one if all were tried. Few transactions are involved, so these random picks
- * quickly find an order if any exists.
+ * order by <em>placing</em> (appending) one transaction at a time. At a dead end, the search
+ * proposes to reverse each ordering choice that led there. This class picks the untried reversal
+ * that is latest in the order, or a random one if all were tried. Few transactions are involved, so
+ * these random picks quickly find an order if any exists.
  */
 final class LearnedOrder {
   /** What {@link #applyProposal} returns if nothing was proposed. */
   static final int NO_PROPOSAL = -2;
 
-  /** Returned by {@link #applyProposal} if no placed transaction has to move. */
+  /** The position of a proposal that removes a constraint, so no placed transaction has to move. */
   private static final int NO_POSITION = -1;
 
   private static final int NO_BLOCKER = -1;
@@ -76,7 +76,7 @@ final class LearnedOrder {
     }
   }
 
-  /** Applies one proposal, and returns the position from which the order must be rebuilt. */
+  /** Applies one proposal; returns the position to rebuild the order from, negative if none. */
   int applyProposal() {
     if (proposals.isEmpty()) {
       return NO_PROPOSAL;

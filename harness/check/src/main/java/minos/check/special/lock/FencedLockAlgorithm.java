@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks locks with fencing tokens in O(n log n). Tokens increase, so they order the holders,
  * except for clients that never learned their token. {@link FencedLockSchedule} matches releases
- * with holders.
+ * with holders. A <em>crashed</em> call has an unknown outcome, and an event's <em>rank</em> is its
+ * position among the lock's events.
  */
 public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFinder {
   /**
@@ -27,9 +28,9 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
   }
 
   /**
-   * {@link FencedLockSchedule} has two modes for crashed calls (those of unknown outcome). The
-   * strict mode may miss a valid order, and the relaxed mode may find an invalid order. So the
-   * result is certain if the strict mode succeeds or the relaxed mode fails.
+   * {@link FencedLockSchedule} has two modes for crashed calls. The strict mode may miss a valid
+   * order, and the relaxed mode may find an invalid order. So the result is certain if the strict
+   * mode succeeds or the relaxed mode fails.
    */
   private boolean isConclusive() {
     int lastRank = calls().events().length - 1;
@@ -81,6 +82,7 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
           }
         }
         boolean isRelease = role[call] == Role.RELEASE;
+        // A release passes its token as argument; other calls return it, unless they crashed.
         if (isRelease || !calls.isCrashed(call)) {
           rawTokens[call] =
               columns.values().get(isRelease ? columns.argument(op) : columns.result(op));

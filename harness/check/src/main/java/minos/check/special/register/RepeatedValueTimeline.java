@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
  * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled (may take effect)
  * and due (must have taken effect). An event's rank is its position among the register's events.
  *
- * <p>Each task is one call or a whole {@link ValueChain}. Let L be its first return (the latest
- * that it can start), and E its last invocation (the earliest that it can end). If L &lt; E, the
- * register holds the chain's values throughout [L, E], and nothing else can take effect there. So
- * tasks due in [L, E] must precede L, tasks enabled there must follow E, and the chain counts as
- * one event. Otherwise all calls of the task are open in [E, L] and can take effect at one moment.
+ * <p>Each task is one call or all calls of a {@link ValueChain} (values that replace each other by
+ * compare-and-set). Let L be the first return among the task's calls: the task must have started by
+ * then. Let E be the last invocation: the task cannot end before then. If L &lt; E, the register
+ * holds the chain's values throughout [L, E], and nothing else can take effect there. So tasks due
+ * in [L, E] must precede L, tasks enabled there must follow E, and the chain counts as one event.
+ * Otherwise all calls of the task are open in [E, L] and can take effect at one moment.
  */
 final class RepeatedValueTimeline {
   /** The task that becomes enabled at each event. */
@@ -41,7 +42,8 @@ final class RepeatedValueTimeline {
    * Adds a task.
    *
    * @param lastInvocation rank of the last invocation among its calls
-   * @param firstReturn rank of the first return; -1 for a chain that begins with the initial value
+   * @param firstReturn rank of the first return; -1 for a chain that begins with the initial value,
+   *     and {@link Calls#NEVER} if no call returned
    */
   void add(Task task, int lastInvocation, int firstReturn) {
     int invocationSlot = lastInvocation + 1;

@@ -21,8 +21,9 @@ import minos.history.Operation;
  * as possible. By induction, no linearization keeps any value in the queue for less time. So the
  * history is linearizable if and only if every dequeue, empty or not, fits into this schedule.
  *
- * <p>Shared code calls an enqueue a put, and a dequeue a take. Values and calls are numbered. A
- * rank is the position of an event, and moment n lies between events n and n + 1.
+ * <p>The code shared with other collections calls an enqueue a put, and a dequeue a take. Values
+ * and calls are numbered. A rank is the position of an event, and moment n lies between events n
+ * and n + 1.
  *
  * <p>A crashed call has an unknown outcome; an "unknown take" is a crashed dequeue. A crashed
  * enqueue counts only if its value was dequeued. A crashed dequeue may have taken a value that no
@@ -157,8 +158,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Computes each value's deadline. A value must be gone before a later dequeue returns a greater
-   * value or nothing.
+   * Creates the matcher with a deadline for each value that no dequeue returned. Such a value must
+   * be gone before a later dequeue returns a greater value or nothing.
    */
   @Override
   CrashedTakeMatcher matcher(ValueLifetimes lifetimes) {

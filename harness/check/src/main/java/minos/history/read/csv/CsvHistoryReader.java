@@ -244,7 +244,7 @@ public final class CsvHistoryReader {
     }
   }
 
-  /** Guesses a skipped row's kind of event. The guess looks for keywords, so ok becomes :ok. */
+  /** Guesses a skipped row's kind of event, from its cells as EDN keywords: ok becomes :ok. */
   private static MissingEventKind guessMissingEventKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())
@@ -256,7 +256,8 @@ public final class CsvHistoryReader {
   private @Nullable Object parseValue(Cell cell, String name) {
     String text = cell.text();
     if (text.isEmpty()) {
-      return cell.quoted() && !allQuoted ? text : null;
+      boolean isExplicitEmptyString = cell.quoted() && !allQuoted;
+      return isExplicitEmptyString ? text : null;
     }
     if (CsvSyntax.isInteger(text)) {
       return text.length() <= FastCsvParser.DIGITS_MAX

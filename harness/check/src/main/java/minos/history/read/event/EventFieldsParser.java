@@ -26,6 +26,8 @@ public final class EventFieldsParser {
   /** The field name for a problem that concerns no single field. */
   private static final String WHOLE_EVENT = "";
 
+  private static final long INVALID_PROCESS = -1;
+
   private final FieldNames names;
   private final EventNumbering numbering;
 
@@ -43,7 +45,7 @@ public final class EventFieldsParser {
 
   private boolean usedResultField;
 
-  private boolean hasNamelessTransactions;
+  private boolean hasTransactionsWithoutF;
 
   /** Thrown if a field of an event has an invalid value. */
   public static final class MalformedFieldException extends IllegalArgumentException {
@@ -101,13 +103,14 @@ public final class EventFieldsParser {
   public Op toOp(Map<String, @Nullable Object> fields) {
     // With standard names, which is the common case, the fields are used without copying.
     boolean hasStandardNames = names.areStandard(fields.keySet());
-    Map<String, String> mapping = hasStandardNames ? Map.of() : fieldMapping(fields.keySet());
+    Map<String, String> standardByRecorded =
+        hasStandardNames ? Map.of() : fieldMapping(fields.keySet());
     Map<String, @Nullable Object> standardFields = hasStandardNames ? fields : new HashMap<>();
     Map<String, String> recordedNames = hasStandardNames ? Map.of() : new HashMap<>();
     Map<String, Object> extra = Map.of();
     for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
       String name = field.getKey();
-      String standardName = hasStandardNames ? name : mapping.get(name);
+      String standardName = hasStandardNames ? name : standardByRecorded.get(name);
       boolean isStandardField =
           hasStandardNames
               ? FieldNames.isEventField(name)
@@ -126,6 +129,7 @@ public final class EventFieldsParser {
     Event parsed = new Event(standardFields, recordedNames, fields.keySet());
     if (names.allowsProcessNames() && standardFields.get("process") instanceof String name) {
       extra = mutable(extra);
+      // The op gets a process number, so keep the name as an extra field.
       extra.put(recordedNames.getOrDefault("process", "process"), name);
     }
     int process = parseProcess(parsed);
@@ -189,30 +193,30 @@ public final class EventFieldsParser {
 
   /** Maps recorded names to standard names, and notes the aliases among them. */
   private Map<String, String> fieldMapping(Set<String> fields) {
-    Map<String, String> mapping = mappingCache.get(fields);
-    if (mapping == null) {
+    Map<String, String> standardByRecorded = mappingCache.get(fields);
+    if (standardByRecorded == null) {
       try {
-        mapping = names.resolveFields(fields);
+        standardByRecorded = names.resolveFields(fields);
       } catch (IllegalArgumentException e) {
         throw new MalformedFieldException(WHOLE_EVENT, String.valueOf(e.getMessage()));
       }
       if (hasValueField && !names.customNames().containsKey("value")) {
         // Earlier events had a field "value", so no alias may stand for it.
-        mapping
+        standardByRecorded
             .entrySet()
             .removeIf(entry -> entry.getValue().equals("value") && !entry.getKey().equals("value"));
       }
-      mapping.forEach((recorded, standard) -> {
+      standardByRecorded.forEach((recorded, standard) -> {
         boolean isAlias = !recorded.equals(standard) && !names.customNames().containsKey(standard);
         if (isAlias && fields.contains(recorded)) {
           usedAliases.put(standard, recorded);
         }
       });
       if (mappingCache.size() < CACHE_SIZE_MAX) {
-        mappingCache.put(Set.copyOf(fields), mapping);
+        mappingCache.put(Set.copyOf(fields), standardByRecorded);
       }
     }
-    return mapping;
+    return standardByRecorded;
   }
 
   /**
@@ -276,9 +280,8 @@ public final class EventFieldsParser {
       return processIds.computeIfAbsent(name, unused -> processIds.size());
     }
     boolean mayBeNumber = value instanceof Number || value instanceof String;
-    long invalid = Long.MAX_VALUE; // fails the range check below
-    long process = mayBeNumber ? processOrDefault(event, invalid) : invalid;
-    if (process > Integer.MAX_VALUE) {
+    long process = mayBeNumber ? processNumberOrInvalid(event) : INVALID_PROCESS;
+    if (process == INVALID_PROCESS || process > Integer.MAX_VALUE) {
       String field = event.recordedNames().getOrDefault("process", "process");
       String hint =
           value instanceof String ? "; if it names clients, add --fields process=" + field : "";
@@ -287,11 +290,11 @@ public final class EventFieldsParser {
     return (int) process;
   }
 
-  private static long processOrDefault(Event event, long fallback) {
+  private static long processNumberOrInvalid(Event event) {
     try {
       return event.nonNegative("process");
     } catch (MalformedFieldException e) {
-      return fallback;
+      return INVALID_PROCESS;
     }
   }
 
@@ -309,14 +312,14 @@ public final class EventFieldsParser {
   }
 
   private boolean impliesTransaction(@Nullable Object value) {
-    return IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions);
+    return IndependentTuples.isTransaction(value) || (value == null && hasTransactionsWithoutF);
   }
 
   /** Returns {@code f}, which defaults to "txn" for transactions. */
   private String operationName(Event event) {
     Object value = event.values().get("value");
     if (!event.values().containsKey("f") && impliesTransaction(value)) {
-      hasNamelessTransactions = true;
+      hasTransactionsWithoutF = true;
       return "txn";
     }
     Object f = event.required("f");
