@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
-/** Invokes a test method once per run, on a Java object or on a store. */
+/** Invokes a {@link LinearizabilityTest} once per run, on a Java object or on a store. */
 final class LinearizabilityExtension implements TestTemplateInvocationContextProvider {
 
   @Override

@@ -15,7 +15,7 @@ import minos.untested.NotTested;
  * The result of one run of a case.
  *
  * @param reasons sentences, the most important first; a valid run has at most a note on its planted
- *     flaw
+ *     bug
  * @param command the command that repeats the run, if recorded
  * @param folder the run's folder, if any, relative to the results folder
  * @param finding the violation or other store failure, if any
@@ -113,10 +113,12 @@ public record CaseRunResult(
   /**
    * The measured values of a run.
    *
-   * @param p99Micros latency of successful operations; empty if there was none
+   * @param p99Micros the 99th percentile of the latency of successful operations; empty if there
+   *     was none
    * @param recoveryMillis per fault family, the longest time from healing to the next ok
    * @param faultGroups the groups of the faults that took effect
-   * @param situations how often the run reached each {@link minos.fault.Situation}, by its label
+   * @param situations how often the run reached each {@link minos.fault.Situation} (a cluster state
+   *     that takes several faults), by its label
    */
   public record Metrics(
       long ok,

@@ -13,7 +13,7 @@ import minos.quarantine.Quarantine;
  * @param requiredCases the cases that must run regardless of the budget
  * @param retries how often to retry after an error or unknown verdict; store failures are never
  *     retried
- * @param tolerance the allowed regression from a baseline
+ * @param tolerance the allowed regression from a baseline, an earlier run of the suite
  * @param seedsFromCommit whether to derive the seeds from the commit under test
  * @param randomizesVariables whether cases randomize the store variables marked {@code vary}
  */
@@ -29,7 +29,7 @@ public record Suite(
     boolean seedsFromCommit,
     boolean randomizesVariables) {
 
-  /** A copy with the seed range of the given nightly run. Night 0 keeps the seeds in the file. */
+  /** A copy with the seeds for this {@code --night} number. Night 0 keeps the seeds in the file. */
   public Suite forNight(long night) {
     return new Suite(
         name,

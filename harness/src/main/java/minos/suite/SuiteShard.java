@@ -25,6 +25,7 @@ public record SuiteShard(int index, int count) {
    */
   private record CiVariables(String index, int firstIndex, String count) {}
 
+  /** The variables of Minos itself, GitLab, Buildkite, CircleCI, Azure and Kubernetes. */
   private static final List<CiVariables> CI_VARIABLES =
       List.of(
           new CiVariables("MINOS_SHARD_INDEX", 1, "MINOS_SHARD_COUNT"),

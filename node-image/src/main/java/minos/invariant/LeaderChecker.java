@@ -45,7 +45,7 @@ public final class LeaderChecker {
     private long membershipChangedAt;
     private long lastHeartbeatAt;
     private long transferDeadline;
-    private boolean sentTimeoutNow; // tells a follower to campaign at once, so it ends the lease
+    private boolean sentTimeoutNow; // TimeoutNow starts an election, and so ends the lease
 
     Leadership(RaftCore.Status leader, long now) {
       this.term = leader.term();
@@ -224,7 +224,8 @@ public final class LeaderChecker {
   }
 
   /**
-   * Checks that a majority confirmed the leadership after the read arrived, or within the lease.
+   * Checks that a majority confirmed the leadership after the read arrived or, with leases,
+   * recently enough that the lease still holds.
    */
   public void onReadServed(ObservedServer server, long requestedAt) {
     leadershipOf(server).ifPresent(leadership -> assertConfirmed(server, leadership, requestedAt));

@@ -45,7 +45,7 @@ public final class MembershipChecker {
     }
   }
 
-  /** The sets of voters that each need a majority: new and old in joint consensus, else one. */
+  /** The sets that each need a majority: the voters and, in joint consensus, the old voters. */
   public static List<SortedSet<NodeId>> voterGroups(Membership membership) {
     return membership.isJoint()
         ? List.of(membership.voters(), membership.outgoing())

@@ -18,7 +18,8 @@ import minos.raft.Role;
 
 /**
  * Shuts a server down with little impact on clients: answers pending requests, transfers leadership
- * (dissertation §3.10), and sends all responses before connections close. Each step has a timeout.
+ * (Raft dissertation §3.10), and sends all responses before connections close. Each step has a
+ * timeout.
  *
  * @param log receives the result of the transfer
  */

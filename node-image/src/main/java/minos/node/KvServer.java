@@ -34,8 +34,8 @@ import minos.wire.TrafficCounters;
 /** A complete server of the key-value store: disk, event loop, connections and admin endpoint. */
 public final class KvServer implements AutoCloseable {
   /**
-   * The maximum size of a batch of log entries: a quarter of the replication window, so that
-   * several batches can be in flight.
+   * The maximum size of a batch of log entries: a quarter of the unacknowledged bytes allowed per
+   * follower, so that several batches can be in flight.
    */
   private static final int MAX_BATCH_BYTES = 256 << 10;
 
@@ -180,7 +180,7 @@ public final class KvServer implements AutoCloseable {
 
   private static long timeNanos(RaftRules rules) {
     long wallNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-    // The correct rule returns the monotonic time; only a planted flaw uses the wall clock.
+    // The correct rule returns the monotonic time; only a deliberate bug uses the wall clock.
     return rules.timeNanos(System.nanoTime(), wallNanos);
   }
 

@@ -39,7 +39,8 @@ public record RaftConfig(
    * @param windowBytes the size limit for unacknowledged entries of one follower, counted in the
    *     same way
    * @param minimizesMessages whether a leader sends fewer messages: a batch of entries then also
-   *     serves as a heartbeat and, after a rejection, as the probe for the last matching entry
+   *     serves as a heartbeat and, after a rejection, as the request that looks for the last entry
+   *     on which both logs agree
    */
   public record Batching(int maxBytes, int windowBytes, boolean minimizesMessages) {
     public Batching {

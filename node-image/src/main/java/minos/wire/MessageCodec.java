@@ -19,7 +19,8 @@ import minos.raft.SnapshotMetadata;
 /**
  * Codecs for Raft messages, log entries and snapshot metadata. In the table of messages, each
  * {@code add} begins with the tag byte that identifies the type. A string such as {@code "term
- * index"} lists a record's components in the order of encoding.
+ * index"} lists a record's components in the order of encoding; any codecs after it encode the
+ * components' types.
  */
 public final class MessageCodec {
   private static final Codec<EntryId> ENTRY_ID = RecordLayout.of(EntryId.class, "term index");

@@ -42,7 +42,7 @@ record LockOperationGenerator(
   }
 
   static Invocation read(long key) {
-    return new Invocation("read", key, null, Map.of("object", "lock"));
+    return new Invocation("read", key, /* value= */ null, Map.of("object", "lock"));
   }
 
   @Override
@@ -66,9 +66,9 @@ record LockOperationGenerator(
   }
 
   /**
-   * A lock that all clients share for one second. Without it, nothing would succeed while the
-   * holders of the other locks are cut off. Its key is above those of {@link
-   * MutexWorkload#finalGenerator}.
+   * The fresh lock: all clients share it, and a new one replaces it every second. Without it, no
+   * acquire would succeed while the holders of the regular locks are cut off. Its key is above
+   * those of {@link MutexWorkload#finalGenerator}.
    */
   private long freshKey(long nanos) {
     return 2L * keyCount + nanos / FRESH_LOCK_NANOS;
@@ -82,6 +82,6 @@ record LockOperationGenerator(
   }
 
   static Invocation change(String f, long key, String owner) {
-    return new Invocation(f, key, null, Map.of("object", "lock", "owner", owner));
+    return new Invocation(f, key, /* value= */ null, Map.of("object", "lock", "owner", owner));
   }
 }

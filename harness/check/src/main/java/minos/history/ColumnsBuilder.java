@@ -14,7 +14,7 @@ public final class ColumnsBuilder {
   private static final int DEFAULT_CAPACITY = 1024;
   private static final int IDLE = 0;
 
-  /** The state of a process after an info; it may not be used again. */
+  /** The state of a process after an info (unknown outcome); it must not invoke again. */
   private static final int CRASHED = -1;
 
   final Values values = new Values();
@@ -141,7 +141,7 @@ public final class ColumnsBuilder {
     return Optional.empty();
   }
 
-  /** Adds an op whose name, key, value and extra fields are value ids. */
+  /** Adds an op whose name, key, value and extra fields are ids in {@link #values}. */
   public Optional<String> add(
       long index,
       long time,
@@ -193,7 +193,7 @@ public final class ColumnsBuilder {
     return matchesOpenOp(processStates[processIndex], values.of(op.f()), values.of(op.key()));
   }
 
-  /** Whether an operation has this name. */
+  /** Whether any operation so far has this name. */
   public boolean hasOperationNamed(String name) {
     return operationNames.find(values.find(name)) >= 0;
   }
@@ -282,7 +282,7 @@ public final class ColumnsBuilder {
 
   private void append(int event) {
     if (eventCount == events.length) {
-      int capacity = eventCount + (eventCount >> 1);
+      int capacity = grownByHalf(eventCount);
       events = Arrays.copyOf(events, capacity);
       times = Arrays.copyOf(times, capacity);
       indices = indices.length == 0 ? indices : Arrays.copyOf(indices, capacity);
@@ -310,8 +310,12 @@ public final class ColumnsBuilder {
     }
   }
 
+  private static int grownByHalf(int capacity) {
+    return capacity + (capacity >> 1);
+  }
+
   private void growOperations() {
-    int capacity = size + (size >> 1);
+    int capacity = grownByHalf(size);
     process = Arrays.copyOf(process, capacity);
     f = Arrays.copyOf(f, capacity);
     key = Arrays.copyOf(key, capacity);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Helpers for collection models, such as queues and sets. */
+/** Helpers for collection models, such as queues. A call is "known" if its outcome is. */
 final class CollectionModelFunctions {
   private CollectionModelFunctions() {}
 
@@ -38,7 +38,7 @@ final class CollectionModelFunctions {
     return Optional.of(List.copyOf(remaining));
   }
 
-  /** Whether the call is a successful {@code f} that returned null. */
+  /** Whether the call has the name {@code f}, succeeded, and returned null. */
   static boolean returnedNull(String f, Call call) {
     return call.f().equals(f) && call.known() && call.result() == null;
   }

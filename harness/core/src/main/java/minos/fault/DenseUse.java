@@ -1,6 +1,6 @@
 package minos.fault;
 
-/** A fault type's role in the rounds of {@code --fault-schedule dense}. */
+/** A fault type's role in the rounds (short fault sequences) of {@code --fault-schedule dense}. */
 public enum DenseUse {
   /** Cuts nodes off from their peers for a while. */
   CUTS_OFF_NODES,

@@ -59,7 +59,7 @@ public final class FaultDefinition {
     return new FaultDefinition(family, requiredCapability, summary);
   }
 
-  /** A partition between nodes. */
+  /** A partition between nodes; the manner says what happens to packets on a cut link. */
   static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
     FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
     partition.dropMode = Optional.of(manner);

@@ -26,12 +26,13 @@ final class NodeChanges {
 
   /** A forward or backward jump, log-uniform from 250 ms to 256 s. */
   private static long jumpMillis(Seed seed) {
-    long millis = 250L << seed.child("size").below(11);
+    int doublings = seed.child("size").below(11);
+    long millis = 250L << doublings;
     return seed.child("direction").flip() ? millis : -millis;
   }
 
   static NodeChange cpuLimit(Seed seed) {
-    long percent = 5L + seed.below(16);
+    long percent = 5L + seed.below(16); // 5 to 20
     return new NodeChange.CpuLimit(BigDecimal.valueOf(percent, /* scale= */ 2));
   }
 
@@ -46,8 +47,9 @@ final class NodeChanges {
   }
 
   /**
-   * Draws a fault at a system call. Stalls, and half of the crashes, hold the thread for a
-   * log-uniform time. One crash in five first restarts the node, to hit a call during recovery.
+   * Draws a fault at a system call. A stall blocks the calling thread for a log-uniform time, and
+   * so do half of the crashes before they kill. One crash in five first restarts the node, to hit a
+   * call during recovery.
    */
   static NodeChange atSystemCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
@@ -55,6 +57,7 @@ final class NodeChanges {
     int holdMillisMax = isStall ? 3_000 : 200;
     long holdMillis =
         holdsThread ? Math.round(Math.pow(holdMillisMax, seed.child("hold").uniform())) : 0;
+    // The suffix seeds the random choice of a call.
     String callKind = CallPoint.ANY_KIND_PREFIX + seed.state();
     boolean isAfterCall = action.kills() && seed.child("after").flip();
     boolean restartsFirst = action.kills() && seed.child("start").below(5) == 0;

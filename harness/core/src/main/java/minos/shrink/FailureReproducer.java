@@ -23,10 +23,11 @@ import minos.run.Test;
 import minos.run.Workload;
 
 /**
- * Checks whether a reduced schedule fails in the same way as the recorded run.
+ * Checks whether a reduced schedule (a run's operations and faults) fails in the same way as the
+ * recorded run.
  *
  * @param baseTest supplies all settings that a schedule lacks
- * @param detector the detector that must report the failure
+ * @param detector the check that must report the failure
  * @param targetFinding the finding to reproduce; empty if the recorded run failed without a clear
  *     finding
  * @param otherFailures collects the smallest schedule for each other finding, keyed by title
@@ -119,7 +120,8 @@ public record FailureReproducer(
 
   @Override
   public boolean test(RunSchedule schedule) {
-    // Add HISTORY and NODE to collect other failures; they only observe, and do not change the run.
+    // Also check the history and watch for crashed nodes, to collect other failures. These two
+    // detectors only observe, and do not change the run.
     Set<BugDetector> detectors = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
     Map<BugDetector, Trial.Detection> detected =
         runDetectors(schedule, baseTest, workload, system, detectors, shouldAbort);

@@ -123,7 +123,7 @@ final class CaseRunFactory {
 
   /**
    * Loads the coverage counts of earlier nightly runs, so that new runs target the rarest
-   * situations.
+   * situations (cluster states that take several faults).
    */
   void loadCoverage(FindingMemory memory) {
     for (PassedRuns night : memory.passedRuns()) {
@@ -147,9 +147,9 @@ final class CaseRunFactory {
   }
 
   /**
-   * Avoids known bugs: for each bug, removes from the case one of the fault groups that together
-   * trigger it, as long as some faults remain. The seed picks the group, so other seeds still test
-   * it.
+   * Avoids known bugs. Each trigger lists the fault groups that together cause one bug. Removes one
+   * group of each trigger from the case, as long as some faults remain. The seed picks the group,
+   * so other seeds still test that group.
    */
   SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
     if (testCase.option(SuiteCase.FAULTS).isEmpty()

@@ -75,6 +75,7 @@ final class VerdictSection {
         .forEach((purpose, command) -> {
           markup.textTag("dt", purpose).open("dd").textTag("code", command).text(" ");
           String ariaLabel = "copy: " + command;
+          // After the element and its text, attribute names and values alternate.
           markup.textTag(
               "button",
               "copy",

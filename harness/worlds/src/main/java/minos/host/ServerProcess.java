@@ -7,7 +7,7 @@ import minos.cluster.Node;
 
 /**
  * A server's process tree. Methods may return before they take effect; {@link HostNode} does the
- * waiting.
+ * waiting. They throw {@link FaultNotInjected} if a command on the host fails.
  */
 public interface ServerProcess {
   /** The signals that faults send. TERM goes only to the main process, which stops its children. */
@@ -46,7 +46,7 @@ public interface ServerProcess {
     return false;
   }
 
-  /** See {@link Node#program()}. */
+  /** The program that runs, according to the operating system; see {@link Node#program()}. */
   String program() throws FaultNotInjected;
 
   /** See {@link Node#followOutput}. */

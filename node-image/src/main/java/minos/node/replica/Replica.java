@@ -53,7 +53,7 @@ public final class Replica {
   /**
    * Creates a replica.
    *
-   * @param core freshly restored from disk, not yet stepped
+   * @param core freshly restored from disk; it has not handled any event yet
    * @param machine the state in the core's snapshot; empty if there is no snapshot
    */
   public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment environment) {
@@ -74,8 +74,8 @@ public final class Replica {
   }
 
   /**
-   * Runs the calls and passes their events to the core as one batch. Many requests then share one
-   * disk write and one message per peer.
+   * Runs code that calls this replica, and passes the resulting events to the core as one batch.
+   * Many requests then share one disk write and one message per peer.
    */
   public void batch(Runnable calls) {
     isBatching = true;

@@ -77,7 +77,7 @@ record SegmentHeader(
         folderId, owner, number, resetsLog, base, priorBatches, prevChecksum, fileBytes);
   }
 
-  /** The checksum in the record that ends a batch, which binds it to this segment and offset. */
+  /** The checksum for a batch's last record; it is valid only in this segment at this offset. */
   int trailerChecksum(long batchNumber, long batchStart, long trailerOffset) {
     ByteBuffer buffer = ByteBuffer.allocate(5 * Long.BYTES).putLong(folderId).putLong(number);
     buffer.putLong(batchNumber).putLong(batchStart).putLong(trailerOffset);

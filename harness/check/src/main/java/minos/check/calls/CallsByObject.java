@@ -18,8 +18,8 @@ import minos.model.OneValue.Deed;
 
 /**
  * Extracts the {@link Calls} on each object from a history. A call is an operation that the checker
- * must consider; failed operations are dropped. It is <em>crashed</em> if its outcome is unknown,
- * and identical calls form a <em>kind</em>. Thread-safe for different objects.
+ * must consider; failed operations are dropped. A call is <em>crashed</em> if its outcome is
+ * unknown, and identical calls form a <em>kind</em>. Thread-safe for different objects.
  */
 public final class CallsByObject {
   private static final int DROPPED = -1;
@@ -28,11 +28,12 @@ public final class CallsByObject {
   private final Columns columns;
   private final Columns.ByKey byKey;
 
-  /** The call number of each operation. Objects never share entries, so threads do not conflict. */
-  private final int[] callOf;
+  /** Each operation's call number. An operation has only one object, so threads do not conflict. */
+  private final int[] callByOperation;
 
   /**
-   * The effect of each operation name; empty if the name is unknown or the model is not a register.
+   * For the id of each operation name, what it does to a register, such as a read. Empty if the
+   * name is unknown or the model is not a register.
    */
   private final List<Optional<Deed>> effects;
 
@@ -40,7 +41,7 @@ public final class CallsByObject {
     this.model = model;
     this.columns = columns;
     byKey = columns.byKey();
-    callOf = new int[columns.size()];
+    callByOperation = new int[columns.size()];
     effects = new ArrayList<>();
     for (int f = 0; f < columns.fs(); f++) {
       effects.add(
@@ -94,7 +95,11 @@ public final class CallsByObject {
    * @param readName the name of the read operation
    */
   public Calls withoutCrashedReads(int key, String readName) {
-    return calls(key, op -> !columns.isOk(op) && columns.fAt(columns.f(op)).equals(readName));
+    return calls(key, op -> !columns.isOk(op) && operationName(columns, op).equals(readName));
+  }
+
+  private static String operationName(Columns columns, int op) {
+    return columns.fAt(columns.f(op));
   }
 
   private boolean isCrashedRead(int op) {
@@ -130,7 +135,7 @@ public final class CallsByObject {
     boolean isOk = columns.isOk(op);
     Object argument = columns.values().get(columns.argument(op));
     Object result = isOk ? columns.values().get(columns.result(op)) : null;
-    return new Call(columns.fAt(columns.f(op)), argument, isOk, result);
+    return new Call(operationName(columns, op), argument, isOk, result);
   }
 
   /** The call for an operation, including its process if the model needs that. */
@@ -169,13 +174,13 @@ public final class CallsByObject {
       int operation = Events.operationOf(event);
       if (Events.isInvocation(event)) {
         boolean dropped = columns.isFailed(operation) || isIgnorable.test(operation);
-        callOf[operation] = dropped ? DROPPED : callCount;
+        callByOperation[operation] = dropped ? DROPPED : callCount;
         if (!dropped) {
           events[eventCount++] = Calls.eventOf(callCount, /* isReturn= */ false);
           operationByCall[callCount++] = operation;
         }
-      } else if (callOf[operation] != DROPPED && columns.isOk(operation)) {
-        events[eventCount++] = Calls.eventOf(callOf[operation], /* isReturn= */ true);
+      } else if (callByOperation[operation] != DROPPED && columns.isOk(operation)) {
+        events[eventCount++] = Calls.eventOf(callByOperation[operation], /* isReturn= */ true);
       }
     }
     return Calls.fromEvents(

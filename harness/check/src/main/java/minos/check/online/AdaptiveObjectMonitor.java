@@ -15,17 +15,17 @@ import minos.model.OneValue;
 /**
  * Checks one object while operations arrive. Delegates to {@link RecheckingObjectMonitor} if the
  * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}, which cuts the
- * history into segments. Registers use segments unless concurrency is so high that some operation
- * is always open.
+ * history into segments. Registers start with segments, and switch if concurrency is so high that
+ * some operation is always open.
  *
- * <p>Operations are discarded once they are checked. The elements that they added are stripped from
- * later reads; see {@link DiscardedOperationEffects}.
+ * <p>Operations are discarded once they are checked. The elements that they added to a collection
+ * are stripped from later reads; see {@link DiscardedOperationEffects}.
  *
  * <p>The inherited fields hold only results that the current delegate lacks, such as a previous
  * delegate's event count. Each getter combines its field with the delegate's result.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
-  private static final int SEGMENTED_CONCURRENCY_MAX = 40;
+  private static final int OPEN_OPERATIONS_MAX_FOR_SEGMENTS = 40;
 
   /** Estimated memory for an object without its elements. */
   private static final long OBJECT_BYTES = 4_000;
@@ -41,9 +41,10 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   AdaptiveObjectMonitor(Model<?> model, MonitorLimits limits) {
     super(limits);
     discardedEffects = DiscardedOperationEffects.none(model);
-    maySwitchToRechecking = model instanceof OneValue;
+    maySwitchToRechecking = model instanceof OneValue; // a register
+    boolean isSet = model instanceof Elements;
     delegate =
-        model instanceof Elements || SpecializedAlgorithms.existsFor(model)
+        isSet || SpecializedAlgorithms.existsFor(model)
             ? new RecheckingObjectMonitor(discardedEffects, limits)
             : new SegmentedObjectMonitor<>(model, limits);
   }
@@ -70,7 +71,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     }
     delegate.accept(stripped.get());
     if (maySwitchToRechecking
-        && openInvocations.size() > SEGMENTED_CONCURRENCY_MAX
+        && openInvocations.size() > OPEN_OPERATIONS_MAX_FOR_SEGMENTS
         && delegate instanceof SegmentedObjectMonitor<?> segmented) {
       maySwitchToRechecking = false;
       segmented
@@ -193,7 +194,8 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
    */
   private LinearizabilityViolation restoreElements(LinearizabilityViolation stripped) {
     Operation refused = stripped.refused();
-    return discardedEffects.estimatedBytes() == 0
+    boolean isNothingStripped = discardedEffects.estimatedBytes() == 0;
+    return isNothingStripped
         ? stripped
         : new LinearizabilityViolation(
             new Operation(

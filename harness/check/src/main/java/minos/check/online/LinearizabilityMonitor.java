@@ -33,9 +33,10 @@ import minos.model.Model;
  */
 public final class LinearizabilityMonitor {
   private static final String NAME = "linearizable";
+  private static final long CONFIGURATIONS_PER_CLOCK_READ = 1000;
   private static final long CHECK_INTERVAL_NANOS = 250_000_000;
 
-  /** The fewest events for which an algorithm for one kind of object pays off. */
+  /** The fewest buffered events for which a specialized algorithm, as for queues, pays off. */
   private static final int BATCH_EVENTS_MIN = 256;
 
   /**
@@ -44,7 +45,10 @@ public final class LinearizabilityMonitor {
    */
   private static final int HEAP_DIVISOR = 8;
 
-  /** The summed-up effects of all discarded operations may use this multiple of search memory. */
+  /**
+   * Checked operations are discarded, but their <em>effects</em>, such as the elements added to a
+   * set, are kept. All effects together may use this multiple of the memory for searches.
+   */
   private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
@@ -176,10 +180,11 @@ public final class LinearizabilityMonitor {
 
   /**
    * Creates a budget that limits search configurations instead of time. Its fake clock advances by
-   * one nanosecond per read, and searches read the clock about every 1000 configurations.
+   * one nanosecond per read, and searches read the clock about every 1000 configurations. After
+   * {@link #stop}, one read uses up the budget.
    */
   private Budget budget(long configurations) {
-    long maxClockReads = 1 + configurations / 1000;
+    long maxClockReads = 1 + configurations / CONFIGURATIONS_PER_CLOCK_READ;
     AtomicLong clock = new AtomicLong();
     LongSupplier nanoClock = () -> clock.addAndGet(stopped ? maxClockReads : 1);
     return new Budget(new Limits(Duration.ofNanos(maxClockReads), memoryBytes), nanoClock);

@@ -39,6 +39,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
    */
   private record LocatedAccess(Object location, Access access) {}
 
+  /** Returns why the certificate is not confirmed; empty if it is. */
   Optional<String> check(Certificate.NoOrder certificate) {
     long violationIndex = completedAt(certificate.refused());
     if (violationIndex == RealTimeOrder.NEVER
@@ -74,7 +75,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
       return true;
     }
     if (model instanceof Elements || model.access(Call.forModel(model, operation)).isPresent()) {
-      return cannotBeSource(operation, listed, violationIndex);
+      return isUnreadByListed(operation, listed, violationIndex);
     }
     return switch (model) {
       case FifoQueue queue -> usesOnlyOtherValues(operation, listed, violationIndex);
@@ -128,24 +129,25 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   /** Whether no listed operation can have read what this operation wrote. */
-  private boolean cannotBeSource(Operation operation, List<Operation> listed, long violationIndex) {
+  private boolean isUnreadByListed(
+      Operation operation, List<Operation> listed, long violationIndex) {
     Optional<LocatedAccess> write = locatedAccess(operation);
     if (write.isEmpty()) {
       return false;
     }
     for (Operation reader : listed) {
       if (completedAt(reader) > violationIndex && model.onlyReads(Call.forModel(model, reader))) {
-        continue;
+        continue; // a read that returns after the violation constrains nothing
       }
       Optional<LocatedAccess> read = locatedAccess(reader);
-      if (read.isEmpty() || mayBeSource(operation, write.get(), reader, read.get())) {
+      if (read.isEmpty() || mayHaveBeenRead(operation, write.get(), reader, read.get())) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean mayBeSource(
+  private boolean mayHaveBeenRead(
       Operation source, LocatedAccess write, Operation reader, LocatedAccess read) {
     Access access = read.access();
     return write.location().equals(read.location())
@@ -165,6 +167,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         .anyMatch(between -> provesReplacement(between.access(), read.access().found()));
   }
 
+  /** Whether the access shows that the value was replaced: it writes, or reads another value. */
   private static boolean provesReplacement(Access between, @Nullable Object value) {
     return between.leaves() || (between.finds() && !Objects.equals(between.found(), value));
   }

@@ -18,7 +18,10 @@ import minos.history.Indices;
  * invoked first, that interval is empty.
  */
 public final class ValueLifetimes {
+  /** The number of a missing call or value. */
   public static final int NONE = SpecializedAlgorithm.NO_CALL;
+
+  private static final int NO_VALUE = NONE;
 
   private final DistinctValueCalls valueCalls;
   private final Calls calls;
@@ -68,7 +71,7 @@ public final class ValueLifetimes {
   }
 
   private boolean tookValue(int call) {
-    return valueCalls.valueByCall()[call] != NONE && !valueCalls.putCalls().get(call);
+    return valueCalls.valueByCall()[call] != NO_VALUE && !valueCalls.putCalls().get(call);
   }
 
   private int firstToReturn(int knownTake, int call) {
@@ -95,7 +98,7 @@ public final class ValueLifetimes {
     return Optional.empty();
   }
 
-  /** A value that was taken twice, or before it was put in; empty if there is none. */
+  /** The contradiction if a value was taken twice, or before it was put in; otherwise empty. */
   public Optional<Contradiction> contradiction() {
     return contradiction;
   }
@@ -174,7 +177,7 @@ public final class ValueLifetimes {
   public int[] emptyTakes() {
     return Indices.where(
         calls.size(),
-        call -> valueCalls.valueByCall()[call] == NONE && returnedAt(call) != Calls.NEVER);
+        call -> valueCalls.valueByCall()[call] == NO_VALUE && returnedAt(call) != Calls.NEVER);
   }
 
   /**
@@ -186,13 +189,13 @@ public final class ValueLifetimes {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
-      int longestLived = NONE;
+      int longestLived = NO_VALUE;
       for (; next < values.length && putEnded(values[next]) <= moment; next++) {
-        if (longestLived == NONE || takeBegan(values[next]) > takeBegan(longestLived)) {
+        if (longestLived == NO_VALUE || takeBegan(values[next]) > takeBegan(longestLived)) {
           longestLived = values[next];
         }
       }
-      if (longestLived == NONE || takeBegan(longestLived) <= moment) {
+      if (longestLived == NO_VALUE || takeBegan(longestLived) <= moment) {
         return new int[0];
       }
       chosen.add(longestLived);
@@ -238,7 +241,7 @@ public final class ValueLifetimes {
   /** Returns a call and, if it has a value, the put and the takes of that value. */
   public BitSet callsWithSameValue(int call) {
     int value = valueCalls.valueByCall()[call];
-    BitSet related = value == NONE ? new BitSet() : callsOfValues(new int[] {value});
+    BitSet related = value == NO_VALUE ? new BitSet() : callsOfValues(new int[] {value});
     related.set(call);
     return related;
   }

@@ -249,8 +249,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
 
   /**
    * Returns {@code call}, {@code return} or {@code result} if the field maps to one of them;
-   * otherwise its name in lower case. Returns "" for a name that the user has given to another
-   * field, such as {@code call} with {@code --fields call=start}.
+   * otherwise its name in lower case. Returns "" for one of these three names if the user has
+   * chosen another field for its purpose, such as {@code call} with {@code --fields call=start}.
    */
   public String normalizeFieldName(String name) {
     for (String field : OPERATION_FIELDS) {

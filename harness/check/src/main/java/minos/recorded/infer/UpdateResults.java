@@ -46,7 +46,8 @@ record UpdateResults(
     if (nonEchoUpdates.length > 0) {
       for (int operation = 0; operation < columns.size(); operation++) {
         writtenValueIds.set(columns.argument(operation));
-        // A cas writes the second element of [old, new]; other arguments count as writing nil.
+        // A cas writes the second element of [old, new]. For an argument that is no pair, the id
+        // is negative, and max() turns it into nil.
         int casNewValueId = values.second(columns.argument(operation));
         writtenValueIds.set(Math.max(Values.NIL, casNewValueId));
       }
@@ -93,15 +94,16 @@ record UpdateResults(
 
   /** Whether the result is just an acknowledgement, such as "ok". */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet writtenValueIds) {
-    String f = columns.fAt(columns.f(update));
+    String operationName = columns.fAt(columns.f(update));
     String result =
         String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
     if (!ACKNOWLEDGEMENTS.contains(result)) {
       return false;
     }
     boolean mayBeRefusalOrOldCount =
-        result.equals("0") && f.matches("cas|add|inc|increment|decrement");
-    boolean mayBeOldValue = writtenValueIds.get(columns.result(update)) && f.matches("put|write");
+        result.equals("0") && operationName.matches("cas|add|inc|increment|decrement");
+    boolean mayBeOldValue =
+        writtenValueIds.get(columns.result(update)) && operationName.matches("put|write");
     return !mayBeRefusalOrOldCount && !mayBeOldValue;
   }
 

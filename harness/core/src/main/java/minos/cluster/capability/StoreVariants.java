@@ -5,7 +5,7 @@ import java.util.Set;
 import minos.cluster.Capability;
 import minos.cluster.Roles;
 
-/** The roles and the variables of a store. */
+/** A store's roles (kinds of servers), and the variables of its description. */
 public interface StoreVariants {
   /** The roles with their nodes; none if all nodes are alike. */
   default Roles roles() {

@@ -39,8 +39,8 @@ record DamagedFile(
   private static final int PROTECTED_LOG_TAIL_BYTES = SECTOR_BYTES;
 
   /**
-   * Picks a file and its damage: a bit flip, or truncating up to half its written bytes. Empty if
-   * no file has enough data.
+   * Picks a file and its damage: either a bit flip, or the loss of up to half of its written bytes
+   * at the end. Empty if no file has enough data.
    */
   static Optional<NodeChange> choose(StoredFiles files, FileCorruption corruption, Seed seed)
       throws FaultNotInjected {

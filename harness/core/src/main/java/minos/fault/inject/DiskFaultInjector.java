@@ -65,6 +65,7 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     return new Injected(change, evidence);
   }
 
+  /** Whether the node has exited, or a disk operation was slowed or failed since that report. */
   private static boolean hasEffect(Node node, Report before) {
     try {
       if (node.state() == State.GONE) {
@@ -109,7 +110,8 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     }
     if (node.state() == State.GONE) {
       // If possible, end the disk fault before the restart, or the node might exit again at once.
-      if (node.saboteur().hearsWhileGone()) {
+      boolean canHealWhileDown = node.saboteur().hearsWhileGone();
+      if (canHealWhileDown) {
         Report ignored = node.saboteur().desist();
       }
       node.start();

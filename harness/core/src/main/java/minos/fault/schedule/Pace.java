@@ -33,13 +33,14 @@ public record Pace(
   /** The pace for one fault per interval on average; each lasts about half of the interval. */
   public static Pace ofInterval(Duration interval, Duration runTime) {
     long half = interval.toNanos() / 2;
+    // Faults and quiet periods both vary by 20 %.
     long min = half * 4 / 5;
     long max = half * 6 / 5;
     return new Pace(
         /* firstStart= */ half, /* lastStart= */ runTime.toNanos() - min, min, max, min, max);
   }
 
-  /** The default pace, or a faster one if the run is too short for all selected faults. */
+  /** The default pace, or a faster one if the run is too short for one fault of each kind. */
   public static Pace fitToRun(Duration runTime, int kindCount) {
     long neededNanos = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
     double scale = Math.min(1.0, (double) runTime.toNanos() / neededNanos);

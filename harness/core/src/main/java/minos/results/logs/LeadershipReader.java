@@ -17,8 +17,9 @@ import minos.results.RunInfo;
 import minos.text.KeywordFilter;
 
 /**
- * Finds out which node was leader when. Uses the first source that tells: the nodes' {@code
- * events.jsonl}, the leaders that the run recorded in its history, or the text of the nodes' logs.
+ * Finds out which node was leader when. Uses the first of these sources that has such events: the
+ * nodes' {@code events.jsonl}, the leaders that the run recorded in its history, or the text of the
+ * nodes' logs.
  */
 public final class LeadershipReader {
   /** Matches events with which a node begins or ends its leadership. */
@@ -35,6 +36,7 @@ public final class LeadershipReader {
               + "|(?:transition|chang|switch|convert)\\w* (?:\\w+ ){0,3}to) (?:the |a )?leader\\b"
               + "|(?:->|=>|→) ?leader\\b|\\bwon (?:the |an )?election\\b|\\belection won\\b");
 
+  /** Matches {@code became follower}, {@code stepping down} or {@code lost leadership}. */
   private static final Pattern STEPPED_DOWN =
       Pattern.compile(
           "(?i)\\b(?:became|becoming|becomes?|entering|(?:transition|chang|switch|convert)\\w*"
@@ -71,6 +73,7 @@ public final class LeadershipReader {
                   "longer",
                   "lost"));
 
+  /** Matches {@code term 7} or {@code Term: 7}. */
   private static final Pattern TERM = Pattern.compile("(?i)\\bterm\\W{0,3}(\\d{1,15})\\b");
 
   private static final long UNKNOWN_TERM = 0;

@@ -22,19 +22,19 @@ final class BallastLedger {
   /** Far above workload keys, but inside the key range that a run uses on an existing store. */
   static final long FIRST_KEY = 4_000_000;
 
-  /** Stands in for the call of a change until it completes. */
+  /** A dummy for {@link Change#call} while the change has no response. */
   private static final BallastCall IN_FLIGHT =
-      new BallastCall("", 0, 0, Op.Type.INVOKE, Optional.empty());
+      new BallastCall(/* node= */ "", 0, 0, Op.Type.INVOKE, /* exchange= */ Optional.empty());
 
   private final List<Key> keys = new ArrayList<>();
 
-  /** All writes, indexed by version minus one. */
+  /** All writes of all keys. Each value contains its version: its position here, from 1. */
   private final List<Change> writes = new ArrayList<>();
 
   /** A write or a delete. */
   static final class Change {
     private final Key key;
-    private final Optional<BallastValue> value;
+    private final Optional<BallastValue> value; // empty for a delete
     private BallastCall call = IN_FLIGHT;
 
     private Change(Key key, Optional<BallastValue> value) {

@@ -106,6 +106,7 @@ final class BallastReadBack implements AutoCloseable {
         lastReadAtAnyNodeNanos = lastReadAtThisNodeNanos;
         return ReadBackLoop.Decision.CONTINUE;
       }
+      // The read failed, or was stale in a store that may lag for a while.
       if (shouldRetry(/* wasStaleAnswer= */ isOk)) {
         return ReadBackLoop.Decision.RETRY;
       }

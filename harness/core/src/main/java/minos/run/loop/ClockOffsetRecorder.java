@@ -33,8 +33,8 @@ final class ClockOffsetRecorder {
   }
 
   /**
-   * Reads and records the clock offsets if a clock fault is active or was at the previous call,
-   * unless the last reading is still in progress.
+   * Reads and records the clock offsets if a clock fault is active now, or was active at the
+   * previous call. Does nothing while the last reading is still in progress.
    */
   void recordOffsets() {
     if (isReading) {

@@ -22,8 +22,9 @@ import minos.run.OperationEffect;
 
 /**
  * Determines whether clients could have noticed each fault. This requires an acknowledged write
- * before the fault, and requests to each side (of a partition, or hit and unaffected nodes) while
- * it is active. A written object must also be read afterward. Used on the run's event loop.
+ * before the fault, requests to each <em>side</em> during it, and a read of a written object after
+ * it. The sides are those of a partition or, for other faults, the hit and the unaffected nodes.
+ * Used on the run's event loop.
  */
 final class FaultObserver {
   /** The time resolution of request tracking: one bit per node and slot. */
@@ -75,8 +76,12 @@ final class FaultObserver {
 
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
-    this.overwriteGuard = new OverwriteGuard(/* limitNanos= */ 2 * cluster.takeover().toNanos());
+    this.overwriteGuard = new OverwriteGuard(/* limitNanos= */ 2 * failoverNanos());
     this.clientNodes = cluster.roles().clientNodes();
+  }
+
+  private long failoverNanos() {
+    return cluster.takeover().toNanos();
   }
 
   /**
@@ -164,8 +169,8 @@ final class FaultObserver {
 
   /**
    * Expects no acknowledgments from nodes that were just killed or paused. A client library may
-   * silently switch to another node, so this applies in two cases only: all nodes are down, or
-   * Minos is unsure that the process it hit is the one that serves clients.
+   * silently switch to another node, so an acknowledgment counts against the fault only if all
+   * nodes are down, or if Minos is unsure that the process it hit is the one that serves clients.
    */
   void onFaultInjected(List<FaultRecord> faults, long nanos) {
     FaultRecord fault = faults.getLast();
@@ -212,7 +217,7 @@ final class FaultObserver {
           int firstBusySlot = requests.slots.nextSetBit(slot(injectedNanos));
           return (firstBusySlot >= 0 && firstBusySlot <= slot(end)) || requests.pending > 0;
         };
-    // Self-routing clients may have reached any node.
+    // Clients that choose the node themselves may have reached any node.
     return gotRequest.test(UNKNOWN_NODE)
         ? Optional.empty()
         : fault.sides(clientNodes).stream()
@@ -223,7 +228,7 @@ final class FaultObserver {
   /** Adds the number of operations that began during the fault, after the time for a failover. */
   FaultRecord withOpsAfterFailover(FaultRecord fault) {
     long injectedNanos = Objects.requireNonNullElse(fault.injectedNanos(), 0L);
-    long firstPeriod = Math.ceilDiv(injectedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
+    long firstPeriod = Math.ceilDiv(injectedNanos + failoverNanos(), PERIOD_NANOS);
     long endPeriod = (injectedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
     return fault.withOpsAfterFailover(
         startsByPeriod.subMap(firstPeriod, Math.max(firstPeriod, endPeriod)).values().stream()

@@ -78,7 +78,7 @@ record CoverageGaps(
         : Stream.empty();
   }
 
-  /** The cluster states that take several faults in the right order, and were not reached. */
+  /** The unreached situations: cluster states that take several faults in the right order. */
   private Stream<NotTested> situationGaps() {
     if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportsLeader()) {
       return Stream.empty();
@@ -157,6 +157,7 @@ record CoverageGaps(
         isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key");
   }
 
+  /** Maintenance means snapshots, compactions and new log files. */
   private Stream<NotTested> maintenanceGaps() {
     boolean watchesMaintenance =
         result.faultPlan().schedule().reactsToStore() || plan.ballast().valueBytes().isPresent();
@@ -196,6 +197,7 @@ record CoverageGaps(
     return entries.stream();
   }
 
+  /** A gap if nothing showed each replica's own state, so a lagging one could go unnoticed. */
   private Stream<NotTested> replicaGaps() {
     boolean areReplicasCovered =
         nodeCount == 1
@@ -222,7 +224,7 @@ record CoverageGaps(
             Importance.HIGH, Subjects.LONG_COLLECTIONS, reason, "add a workload of your own"));
   }
 
-  /** Outages longer than the run's longest are always untested. */
+  /** Reports the run's longest outage, since any longer one is untested. */
   private Stream<NotTested> outageGaps() {
     return result.faults().stream()
         .filter(fault ->

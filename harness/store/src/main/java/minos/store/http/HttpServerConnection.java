@@ -52,7 +52,7 @@ final class HttpServerConnection implements AutoCloseable {
   private HttpServerConnection(Socket tcpSocket, Socket socket) throws IOException {
     this.tcpSocket = tcpSocket;
     this.in = new DeadlineStream(socket);
-    // The overrides make HttpCore read through the stream with the deadline.
+    // The overrides make Apache HttpCore read from the DeadlineStream, not from the socket.
     this.http =
         new DefaultBHttpClientConnection(
             Http1Config.custom()

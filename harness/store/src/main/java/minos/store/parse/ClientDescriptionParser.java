@@ -182,7 +182,7 @@ record ClientDescriptionParser(
     }
     YamlFields section = root.section(TLS);
     section.requireKnownKeys("ca", "cert", "key", "server-name");
-    Optional<TlsSettings.Identity> client =
+    Optional<TlsSettings.Identity> clientIdentity =
         section.has("cert") || section.has("key")
             ? Optional.of(
                 new TlsSettings.Identity(
@@ -191,7 +191,7 @@ record ClientDescriptionParser(
     Path ca = existingFile(section, "ca");
     Optional<String> serverName = section.string("server-name");
     try {
-      return Optional.of(TlsSettings.read(ca, client, serverName));
+      return Optional.of(TlsSettings.read(ca, clientIdentity, serverName));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw root.error(TLS, "cannot be used: " + e.getMessage());
     }

@@ -55,7 +55,7 @@ public final class EmbeddedKeys {
     Map<String, @Nullable Object> replaced = new TreeMap<>();
     fields.forEach((name, value) -> {
       String field = String.valueOf(name);
-      // A transfer has its keys as the values of "from" and "to"; other maps, as field names.
+      // In a transfer, the keys are the values of "from" and "to". Elsewhere, they are field names.
       if (op.f().equals("transfer")) {
         replaced.put(field, field.equals("amount") ? value : replaceKey(value, replacement));
       } else {

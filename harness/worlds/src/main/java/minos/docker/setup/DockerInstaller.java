@@ -65,7 +65,7 @@ public final class DockerInstaller {
       reportProgress("base image " + Images.BASE + " is available");
     } else if (!tryPull(engine)) {
       requireRootAndApt("the base image");
-      installIfMissing(/* program= */ "debootstrap", "debootstrap");
+      installIfMissing(/* program= */ "debootstrap", /* packages...= */ "debootstrap");
       new BaseImageBootstrap(log, this::reportProgress).createImage(engine);
     }
   }

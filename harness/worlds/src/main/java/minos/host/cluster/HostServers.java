@@ -30,7 +30,8 @@ import minos.time.Time;
 
 /**
  * Servers that each run on a {@link Host}, with process, network and clock faults. Subclasses
- * describe the servers and remove them.
+ * describe the servers and remove them. Here, {@link FaultNotInjected} means that any command on a
+ * host failed.
  *
  * @param <N> the world's node type
  */
@@ -168,6 +169,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     ParallelTasks.map(List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
   }
 
+  /** Describes the first unexpected exit of each node. */
   @Override
   public List<String> deaths() {
     return exits().stream().map(ServerExit::message).toList();

@@ -2,7 +2,7 @@ package minos.host.disk;
 
 import minos.cluster.FaultNotInjected;
 
-/** Counts the bytes that a server wrote to a loop disk, and the bytes lost in a power loss. */
+/** Counts the bytes that a server wrote to a {@link LoopDisk}, and those lost in a power loss. */
 final class DiskWriteCounter {
   private final LoopDisk disk;
   private DiskContent baseline = DiskContent.EMPTY;

@@ -55,8 +55,9 @@ public final class SlowDisk implements AutoCloseable {
   }
 
   /**
-   * Times a probe write and returns whether it was slow. The process that delays the writes may
-   * legitimately exit when a power loss remounts the file system.
+   * Times a test write (a probe), and returns whether it took more than half of the delay. The
+   * process that delays the writes may legitimately exit when a power loss remounts the file
+   * system.
    *
    * @throws FaultNotInjected if that process exited before any probe was slow
    */

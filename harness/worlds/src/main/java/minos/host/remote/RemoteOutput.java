@@ -44,7 +44,7 @@ final class RemoteOutput implements AutoCloseable {
     this.arrivalTimes = new LogArrivalTimes.Recorder(file);
   }
 
-  /** Tails the host's output file until Minos's current lease on the host ends. */
+  /** Tails the host's output file until the current {@link HostLease} ends. */
   synchronized void follow() throws FaultNotInjected {
     tailProcess.ifPresent(LocalProgram::kill);
     startOffset = localCopyBytes;
@@ -76,7 +76,7 @@ final class RemoteOutput implements AutoCloseable {
     lines.add(bytes);
   }
 
-  /** See {@link minos.cluster.Node#followOutput}. */
+  /** Passes all lines so far, and then each new one, to the listener. */
   synchronized void setListener(Consumer<String> listener) {
     lines = new LineSplitter(listener);
     try {

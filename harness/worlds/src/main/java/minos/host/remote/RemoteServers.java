@@ -28,7 +28,8 @@ import minos.time.Time;
 
 /**
  * Servers on connected {@link RemoteHost}s. Each world's subclass defines how clients reach them,
- * and removes the resources that it has created.
+ * and removes the resources that it has created. Here, {@link FaultNotInjected} means that a
+ * command on a host failed.
  */
 public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N> {
   /** The faults that need iproute2 and perl on the hosts. */
@@ -210,7 +211,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
     }
   }
 
-  /** Heals these hosts, and removes their servers. */
+  /** Heals these hosts and removes their servers; warns about anything left behind. */
   public static void release(List<? extends RemoteNode> nodes) {
     ParallelTasks.forEach(
         nodes,

@@ -12,14 +12,14 @@ import minos.host.syscall.SystemCall.Effect;
 import minos.time.RealTime;
 
 /**
- * Caches each thread's recently intercepted write and sync system calls, by file descriptor. While
- * no fault is active, repeated calls skip the {@code /proc} lookups, which dominate the cost of
- * intercepting one. Guarded by the lock of the {@link Supervisor}.
+ * Caches the decoded form of recently intercepted write and sync system calls, by thread and file
+ * descriptor. While no fault is active, repeated calls skip the {@code /proc} lookups, which
+ * dominate the cost of intercepting one. Guarded by the lock of the {@link Supervisor}.
  */
 final class RepeatedCalls {
   /**
    * The cache lifetime. A cached sync is recorded only when the cache is cleared, so data written
-   * up to this long after it may count as synced.
+   * up to this long after the sync may count as synced.
    */
   private static final long LIFETIME_NANOS = 100_000_000;
 
@@ -78,8 +78,8 @@ final class RepeatedCalls {
     } else if (call.syscall.effect == Effect.FSYNC
         && HighDescriptors.wasAssignedByMinos(call)
         && !file.toString().endsWith(" (deleted)")) {
-      // Cache syncs only on descriptors that Minos assigned. The server could reuse any other
-      // descriptor for a folder, and Minos must not miss the sync of a folder.
+      // Cache syncs only on descriptors whose number Minos chose at the open. The server could
+      // reuse any other number for a folder, and Minos must not miss the sync of a folder.
       handlersByCall.put(
           key(call),
           ignoredByteCount -> {
@@ -88,7 +88,7 @@ final class RepeatedCalls {
               CompletableFuture.delayedExecutor(LIFETIME_NANOS, TimeUnit.NANOSECONDS)
                   .execute(onExpiry);
             }
-            onRepeat.accept(0);
+            onRepeat.accept(0); // a sync writes no bytes
           });
     }
   }
@@ -120,6 +120,7 @@ final class RepeatedCalls {
 
   /** Packs descriptor, thread id (22 bits) and syscall number (10 bits). */
   private static long key(CallListener.Call call) {
-    return (call.argument(0) << 32) | ((long) call.threadId << 10) | call.syscall.number;
+    long descriptor = call.argument(0);
+    return (descriptor << 32) | ((long) call.threadId << 10) | call.syscall.number;
   }
 }

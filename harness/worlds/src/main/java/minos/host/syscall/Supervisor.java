@@ -18,7 +18,10 @@ import minos.cluster.SystemCalls;
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
-  /** Setting this environment variable to 0 silences Perl's locale warnings. */
+  /**
+   * Servers start through a Perl script that installs the seccomp filter. Setting this environment
+   * variable to 0 silences Perl's locale warnings.
+   */
   public static final String PERL_BADLANG = "PERL_BADLANG";
 
   static final int ENOSPC = 28;
@@ -34,7 +37,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
-  private volatile boolean hasSteadyLeader;
+  private volatile boolean isSteadyLeader;
 
   Supervisor(Path dataFolder, Predicate<Path> isDiagnosticLog, SyscallStatistics statistics) {
     this.dataFolder = dataFolder;
@@ -121,10 +124,10 @@ public abstract sealed class Supervisor implements AutoCloseable
           bytes -> {
             writtenBytes += bytes;
             String unused =
-                statistics.recordCall(name, file, lastCallByFilePattern, hasSteadyLeader);
+                statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader);
           });
     }
-    return Optional.of(statistics.recordCall(name, file, lastCallByFilePattern, hasSteadyLeader));
+    return Optional.of(statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader));
   }
 
   /** Uses the second path, such as a rename's target, if the first is outside the data folder. */
@@ -158,8 +161,9 @@ public abstract sealed class Supervisor implements AutoCloseable
     }
   }
 
+  /** Sets whether this server leads a working cluster, so that its calls count as routine. */
   void setSteadyLeader(boolean steady) {
-    hasSteadyLeader = steady;
+    isSteadyLeader = steady;
   }
 
   SystemCalls.Kinds kindCounts() {

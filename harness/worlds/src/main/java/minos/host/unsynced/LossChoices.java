@@ -35,7 +35,10 @@ final class LossChoices {
     return random.isPresent() ? 1 + random.get().nextInt(uncommitted) : uncommitted;
   }
 
-  /** Chooses the size to which a file is truncated. Linux writes whole pages. */
+  /**
+   * Chooses the size that a file keeps: any size by the POSIX rule, otherwise whole pages as on
+   * Linux.
+   */
   long chooseKeptBytes(long syncedSize, long size) {
     if (random.isEmpty() || syncedSize == size) {
       return syncedSize;

@@ -18,7 +18,7 @@ public interface MessageProtocol {
     DATAGRAMS
   }
 
-  /** What to do with a message of a node. */
+  /** What Minos must do with a message that a node has sent. */
   sealed interface Interpretation {
     /**
      * Forwards the message to zero or more nodes or clients, named as in the {@link
@@ -38,7 +38,10 @@ public interface MessageProtocol {
 
   TransportKind transport();
 
-  /** Called before the first program starts; services of Minos can join the network here. */
+  /**
+   * Called before the first program starts; services that Minos provides to programs can join the
+   * network here.
+   */
   default void beforeStart(MessageNetwork network) {}
 
   /**
@@ -49,18 +52,18 @@ public interface MessageProtocol {
    */
   List<String> command(List<String> userCommand, String node, OptionalInt port);
 
-  /** The first message to a program after its start; empty if the program sends first. */
+  /** What Minos sends to a program that has just started; empty if the program sends first. */
   Optional<ObjectNode> firstMessage(String node);
 
   /**
-   * Whether a message may be delivered before the program is ready. Other messages are queued until
-   * the program knows its own id.
+   * Whether a message may be delivered before the program is ready. If not, it is queued until
+   * then, when the program knows its own id.
    */
   default boolean canDeliverBeforeReady(ObjectNode message) {
     return true;
   }
 
-  /** Why a program is not ready, such as {@code it never sent hello}. */
+  /** The error for a program that never becomes ready, such as {@code it never sent hello}. */
   String notReadyReason();
 
   Interpretation interpret(String node, ObjectNode message);

@@ -12,7 +12,7 @@ import minos.model.Call;
  * of all records.
  */
 final class SampleFencedLog implements SampleObject<List<Long>> {
-  private static final long PRIME = 1_000_003;
+  private static final long CHECKSUM_MODULUS = 1_000_003;
 
   // Positions in the state.
   private static final int TOKEN = 0;
@@ -42,17 +42,17 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
   @Override
   public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
     if (f.equals("read")) {
-      return new Effect<>(state, state);
+      return new Effect<>(state, /* result= */ state);
     }
     long token = arguments.getFirst();
     if (token < state.get(TOKEN)) {
-      return new Effect<>(state, false);
+      return new Effect<>(state, /* result= */ false);
     }
     if (f.equals("fence")) {
-      return new Effect<>(withElement(state, TOKEN, token), true);
+      return new Effect<>(withElement(state, TOKEN, token), /* result= */ true);
     }
     long length = state.get(LENGTH);
-    long checksum = (31 * state.get(CHECKSUM) + arguments.getLast()) % PRIME;
-    return new Effect<>(List.of(state.get(TOKEN), length + 1, checksum), length);
+    long checksum = (31 * state.get(CHECKSUM) + arguments.getLast()) % CHECKSUM_MODULUS;
+    return new Effect<>(List.of(state.get(TOKEN), length + 1, checksum), /* result= */ length);
   }
 }

@@ -223,7 +223,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
       text.line(
           "  # value: /value",
           OPEN_QUESTION_PREFIX + "where is " + PROBE_VALUE + " in what the store " + valueAnswer);
-    } else if (!pointer.get().isEmpty()) {
+    } else if (!pointer.get().isEmpty()) { // the pointer "" means the whole response, the default
       text.line("  value: " + quoted(pointer.get().replace("" + key, "{key}")));
     }
     return pointer.orElse("");
@@ -311,7 +311,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * differ.
    */
   private String exactRule(Answer answer) {
-    // Each replacement interrupts the quotation with \E\d+\Q, which matches any number.
+    // Each replacement interrupts the literal text (\Q...\E) with \E\d+\Q: any number.
     String answerRegex =
         Pattern.quote(answer.text().strip())
             .replaceAll(RequestProbe.KEY_REGEX, "\\\\E\\\\d+\\\\Q")
@@ -325,6 +325,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return rule(answer, String.join(".*", flags));
   }
 
+  /** Formats a rule as YAML. A line break in a quoted part of the regex becomes an escape. */
   private String rule(Answer answer, String regex) {
     return "{status: %s, has: '%s'}"
         .formatted(
@@ -332,7 +333,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
             regex.replace("'", "''").replace("\n", "\\E\\n\\Q"));
   }
 
-  /** A regular expression for each field such as {@code "success": true} or {@code "error": ""}. */
+  /** A flag for each status field whose value is a boolean, null, a short number or words. */
   private static List<String> statusFlags(Answer answer) {
     return json(answer)
         .propertyStream()
@@ -372,6 +373,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
               .get(node.asText().strip()));
     }
     Map<String, JsonNode> children = new LinkedHashMap<>();
+    // A JSON pointer escapes "/" as "~1".
     node.properties().forEach(it -> children.put(it.getKey().replace("/", "~1"), it.getValue()));
     IntStream.range(0, node.isArray() ? node.size() : 0)
         .forEach(at -> children.put("" + at, node.get(at)));

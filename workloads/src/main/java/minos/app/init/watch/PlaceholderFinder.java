@@ -16,6 +16,7 @@ import minos.store.request.Placeholders;
  * example, {@code --id 1} and {@code --id 2} become {@code --id {number}}. Pure.
  */
 final class PlaceholderFinder {
+  /** Matches a number, a word, or any other single character. */
   private static final Pattern TOKEN = Pattern.compile("(?s)\\d+|[A-Za-z]+|.");
 
   private static final int OPTION_NAME_LOOKBACK_CHARS = 20;
@@ -67,8 +68,8 @@ final class PlaceholderFinder {
     List<String> templates = templates(texts, mayRename);
     boolean listRenamesServers =
         !memberTemplate.equals(oldTemplate) && memberTemplate.orElse("").contains("{id}");
-    // With several templates, a server may keep its name, such as A. It would not find itself in
-    // the list n1, n2, n3, so undo the list replacement.
+    // With several templates, a server may keep its name, such as A. That server would not find
+    // itself in a list that expands to n1, n2, n3, so undo the list replacement.
     if (templates.size() > 1 && listRenamesServers) {
       memberTemplate = oldTemplate;
       return templates(normalized, mayRename);
@@ -91,7 +92,7 @@ final class PlaceholderFinder {
                     strings.subList(1, strings.size()),
                     servers.subList(1, strings.size()),
                     /* mayRename= */ false)
-                .map(rest -> List.of(perServer.getFirst(), rest)))
+                .map(forOthers -> List.of(perServer.getFirst(), forOthers)))
         .orElse(perServer);
   }
 
@@ -118,10 +119,11 @@ final class PlaceholderFinder {
    *     server itself
    */
   private List<String> replaceLists(List<String> texts, String separator, String group) {
-    String elementChars = "[^\\s'\"\\[\\]" + separator + "]*";
+    String nonDelimiters = "[^\\s'\"\\[\\]" + separator + "]*";
+    // Matches two or more elements that each contain a port: a:7001,b:7002.
     Pattern listPattern =
         Pattern.compile(
-            "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPortRegex + elementChars, separator));
+            "%1$s(?:%2$s%1$s)+".formatted(nonDelimiters + anyPortRegex + nonDelimiters, separator));
     Map<String, String> suffixBySeparator =
         Map.of(",", "", ";", "|;", " ", Placeholders.SPREAD_SUFFIX);
     String placeholder = "{" + group + suffixBySeparator.get(separator) + "}";

@@ -33,7 +33,8 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
   }
 
   /**
-   * Returns the server's address. In an embedded cluster, starts the server first.
+   * Returns the server's address. If the shell runs the cluster itself (embedded), starts the
+   * server first.
    *
    * @throws ClusterFailed if the server cannot be started
    * @throws IllegalArgumentException if the address is missing, or is given for an embedded cluster

@@ -31,7 +31,7 @@ import minos.check.anomaly.transaction.Transactions;
 /**
  * Checks transactions against an isolation level. Each value read must have been written only once.
  * First looks for anomalies in the dependency graph. If there are none, searches for a commit order
- * that passes {@link CommitOrderCheck}.
+ * that passes the <em>commit test</em>: a replay of the transactions by {@link CommitOrderCheck}.
  */
 final class UniqueValueHistoryChecker {
   static final String TIMEOUT_REASON = "The check ran out of time; raise --check-budget.";
@@ -59,7 +59,8 @@ final class UniqueValueHistoryChecker {
     if (hasEasySerialOrder(transactions, isolation)) {
       return new IsolationResult.Valid();
     }
-    if (isolation.level().isOfVisibility()) {
+    boolean constrainsOnlyVisibility = isolation.level().isOfVisibility();
+    if (constrainsOnlyVisibility) {
       Optional<IsolationResult> result = VisibilityCheck.run(transactions, isolation, isTimedOut);
       if (result.isPresent()) {
         return result.get();
@@ -121,8 +122,9 @@ final class UniqueValueHistoryChecker {
   }
 
   /**
-   * Finds dependency cycles, starting with the fewest edge kinds: ww, then wr, then rw. Repeats
-   * this for each {@link Order} (such as real time) up to the required one.
+   * Finds dependency cycles, first with only write-write (ww) edges, then also with write-read (wr)
+   * edges, then also with read-write (rw) edges. Repeats this for each {@link Order} (such as real
+   * time) up to the required one.
    */
   private List<FoundAnomaly> findCycleAnomalies() {
     AnomalyText anomalyText = new AnomalyText(transactions);
@@ -136,6 +138,7 @@ final class UniqueValueHistoryChecker {
       Function<Level, FilteredDependencyGraph> graphAtLevel =
           level -> FilteredDependencyGraph.of(graph, new Isolation(level, order));
       boolean hasLevelSpecificKind = levelSpecificKind().isPresent();
+      // A level with its own anomaly needs one search for rw cycles; all others need two.
       Level rwLevel = hasLevelSpecificKind ? isolation.level() : Level.SNAPSHOT_ISOLATION;
       List<CycleSearch> searches =
           List.of(

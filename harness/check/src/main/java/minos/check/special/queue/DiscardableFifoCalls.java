@@ -9,16 +9,18 @@ import minos.check.special.ValueLifetimes;
  * Finds the calls on a FIFO queue that an online check can discard. {@link FifoQueueAlgorithm} must
  * have found no contradiction.
  *
- * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that no
- * dequeue returned, although a later value has left the queue, was overtaken: it must have gone to
- * a crashed dequeue (one of unknown outcome). It is discarded together with the earliest such
- * dequeue.
+ * <p>A value enqueued and dequeued before a cutoff (an event position) cannot affect later calls. A
+ * value is <em>overtaken</em> if a later value has left the queue, but no dequeue returned this
+ * one. It must have gone to a crashed dequeue (one of unknown outcome). It is discarded together
+ * with the earliest such dequeue.
  *
- * <p>If crashed dequeues remain, the cutoff moves back to the enqueue of the first value they could
- * have taken. The cutoff also moves before any dequeue that spans it and found the queue empty.
+ * <p>If crashed dequeues are left over after that, the cutoff moves back to the enqueue of the
+ * first value they could have taken. The cutoff also moves before any dequeue that spans it and
+ * found the queue empty.
  *
  * @param lifetimes when each value was put (enqueued) and taken (dequeued)
- * @param unreturnedValues the values that no dequeue returned, by the return of their enqueue
+ * @param unreturnedValues the values that no dequeue returned, sorted by when their enqueue
+ *     returned
  * @param crashedDequeues in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared

@@ -1,11 +1,12 @@
 package minos.check.special.register;
 
 /**
- * A sequence of register values, each replaced by the next one in a compare-and-set.
+ * A sequence of register values, each replaced by the next one in a compare-and-set. Its calls are
+ * those that write or read these values.
  *
  * @param head the first value
  * @param tail the last value
- * @param firstReturnedCall the call with the first return; {@code NO_CALL} if the chain begins with
+ * @param firstReturnedCall the call that returned first; {@code NO_CALL} if the chain begins with
  *     the initial value
  * @param lastInvokedCall the call that was invoked last; {@code NO_CALL} if there is none
  * @param firstReturn the position of the first return among the events, or {@link #BEFORE_ALL}

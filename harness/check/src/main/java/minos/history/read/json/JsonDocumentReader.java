@@ -117,7 +117,7 @@ public final class JsonDocumentReader {
     return builder.build();
   }
 
-  /** Reads one session of transactions per JSON array. */
+  /** Reads one session (the transactions of one client) per JSON array. */
   public static HistoryAssembler readSessions(
       InputStream in, JsonShape shape, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
@@ -193,6 +193,7 @@ public final class JsonDocumentReader {
       elementReader.read(json);
       elementCount++;
     } catch (IllegalArgumentException e) {
+      // The kind of event that the history may lack if this element is skipped.
       MissingEventKind lostKind =
           e instanceof MalformedFieldException
               ? MissingEventKind.UNREADABLE
