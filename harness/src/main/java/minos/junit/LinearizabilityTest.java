@@ -19,9 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * workload and system come from the class path. The method, which may be empty, is called after
  * each passing run.
  *
- * <p>Java cannot tell a default from the same value written out. To give your own store exactly the
- * default {@link #workload()} or {@link #faults()} of this annotation, pass them in {@link
- * #options()}.
+ * <p>Setting {@link #workload()} or {@link #faults()} to this annotation's default is the same as
+ * omitting it, so your own store would still use its own default. To force such a value, pass it in
+ * {@link #options()}.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -74,7 +74,7 @@ public @interface LinearizabilityTest {
 
   /**
    * Where the store runs: {@code sim}, {@code docker} or {@code process}. The default falls back to
-   * the first supported option if the store cannot be simulated.
+   * the first supported world if the store cannot be simulated.
    */
   String in() default StoreRun.DEFAULT_WORLD;
 

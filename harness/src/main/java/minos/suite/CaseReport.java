@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
 
 /**
- * The result of a case.
+ * The result of one test case of a suite.
  *
  * @param reason a sentence without a final period; empty if the first attempt passed
  * @param attempts the runs of the case, in order. The last one decides, and a violation is never
@@ -82,7 +82,7 @@ public record CaseReport(
             attempts);
   }
 
-  /** A copy that does not fail the suite. */
+  /** A copy with the status QUARANTINED if the case fails the suite; otherwise unchanged. */
   public CaseReport quarantinedBy(Quarantine entry) {
     return status.failsSuite()
         ? new CaseReport(
@@ -169,7 +169,7 @@ public record CaseReport(
     if (attempts.size() == 1) {
       return "";
     }
-    // Each attempt that missed an expected violation advanced the seed.
+    // After each attempt that missed an expected violation, the next attempt got a new seed.
     int missed = testCase.expectation() == SuiteCase.Expectation.INVALID ? countValid(attempts) : 0;
     String seedNote =
         missed == 0 ? "" : ", with seed " + testCase.forNextAttempt(missed).option(SuiteCase.SEED);

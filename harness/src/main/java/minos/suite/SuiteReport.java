@@ -92,14 +92,14 @@ public record SuiteReport(
     if (count(CaseStatus.ERROR) > 0) {
       return SuiteVerdict.ERROR;
     }
-    boolean ranRegularCase =
+    boolean ranNonReplayCase =
         cases.stream()
             .anyMatch(each -> !each.status().isSkipped() && each.testCase().replay().isEmpty());
     boolean isUnknown =
         !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !problems.isEmpty()
-            || !ranRegularCase;
+            || !ranNonReplayCase;
     return isUnknown ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
   }
 
@@ -139,7 +139,7 @@ public record SuiteReport(
     return new Night(started, findingSummary.commit());
   }
 
-  /** The stores of its cases, sorted. */
+  /** The stores of the suite's cases, sorted. */
   public List<String> stores() {
     return cases.stream().map(each -> each.testCase().store()).distinct().sorted().toList();
   }
@@ -205,7 +205,7 @@ public record SuiteReport(
     return text.isEmpty() ? "no case" : text;
   }
 
-  /** Counts the given statuses; empty if there are none. */
+  /** Like {@link #formatCounts()}, for the given statuses; "" if there are none. */
   public static String formatCounts(Stream<CaseStatus> statuses) {
     Map<CaseStatus, Long> counts =
         statuses.collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));

@@ -4,10 +4,10 @@ import java.util.Optional;
 
 /**
  * Decides which messages from non-members to ignore. The sender may be a new member that this
- * server's log does not show yet (dissertation §4.2.2). But a removed or foreign server must not
- * depose a leader. So replies from non-members are dropped, and candidates are ignored while a
- * leader is alive (§4.2.3). A non-member's AppendEntries or InstallSnapshot may raise this server's
- * term; its ReadIndex or TimeoutNow may not.
+ * server's log does not show yet (Ongaro's dissertation, §4.2.2). But a removed or foreign server
+ * must not depose a leader. So replies from non-members are dropped, and candidates are ignored
+ * while a leader is alive (§4.2.3). A non-member's AppendEntries or InstallSnapshot may raise this
+ * server's term; its ReadIndex or TimeoutNow may not.
  */
 record NonMemberFilter(ServerState server, RaftRules rules) {
 
@@ -45,7 +45,7 @@ record NonMemberFilter(ServerState server, RaftRules rules) {
 
   /**
    * Whether a non-member claims to lead a term that already has a leader. (A member doing so would
-   * violate Election Safety, §5.2.)
+   * violate Election Safety, §5.2 of the Raft paper.)
    */
   private boolean isRivalLeader(NodeId from, Message message) {
     Optional<NodeId> leader = server.leader();

@@ -26,7 +26,8 @@ import minos.time.Time;
 import minos.yaml.MalformedYamlException;
 
 /**
- * One version of a store in the gallery. Its packages are fetched when its first cluster starts.
+ * One version of a store in the gallery of real stores with known bugs. Its packages are fetched
+ * when its first cluster starts.
  */
 final class GallerySystem extends DescribedStoreSystem {
   private final GalleryStore store;
@@ -89,7 +90,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public SystemUnderTest bringing(List<String> program) {
-    return this;
+    return this; // A store of the gallery ignores --program.
   }
 
   @Override

@@ -19,7 +19,8 @@ public final class EmptyInitialValueDetector {
     }
     boolean sawEmptyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      boolean isRead = READS.contains(columns.fAt(columns.f(operation)));
+      String operationName = columns.fAt(columns.f(operation));
+      boolean isRead = READS.contains(operationName);
       boolean isOkRead = isRead && columns.isOk(operation);
       boolean readsNil = isOkRead && columns.result(operation) == Values.NIL;
       boolean writesEmptyString = !isRead && columns.argument(operation) == emptyStringId;

@@ -32,7 +32,8 @@ public final class IndependentTuples {
       int keyId = values.first(argument);
       columns.key[operation] = keys.intern(keyId);
       columns.argument[operation] = values.second(argument);
-      if (values.first(result) == keyId) {
+      boolean resultRepeatsKey = values.first(result) == keyId;
+      if (resultRepeatsKey) {
         columns.result[operation] = values.second(result);
       }
     }
@@ -58,7 +59,8 @@ public final class IndependentTuples {
   }
 
   private static boolean isCas(ColumnsBuilder columns, int operation) {
-    return "cas".equals(columns.values.get((int) columns.operationNames.key(columns.f[operation])));
+    int nameValueId = (int) columns.operationNames.key(columns.f[operation]);
+    return "cas".equals(columns.values.get(nameValueId));
   }
 
   /** Whether the history has no keys, and every invocation has a value {@code [key, value]}. */

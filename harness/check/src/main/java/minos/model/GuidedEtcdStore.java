@@ -27,7 +27,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   /** The revisions that acknowledged calls have created. */
   private final Set<Long> acknowledgedRevisions = new HashSet<>();
 
-  private final Map<Long, List<EtcdCalls.ObservedKey>> observedByRevision = new HashMap<>();
+  private final Map<Long, List<EtcdCalls.ObservedKey>> observedByModRevision = new HashMap<>();
 
   /** Per key, maps each mod revision to the last revision at which that value was seen. */
   private final Map<String, NavigableMap<Long, Long>> unchangedUntil = new HashMap<>();
@@ -67,7 +67,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
     NavigableMap<Long, Long> unchangedRanges =
         unchangedUntil.computeIfAbsent(observed.key(), any -> new TreeMap<>());
     if (!unchangedRanges.containsKey(observed.revision())) {
-      observedByRevision
+      observedByModRevision
           .computeIfAbsent(observed.revision(), any -> new ArrayList<>())
           .add(observed);
     }
@@ -93,7 +93,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
       return true; // Only the leases have changed.
     }
     return !acknowledgedRevisions.contains(revision)
-        && observedByRevision.getOrDefault(revision, List.of()).stream()
+        && observedByModRevision.getOrDefault(revision, List.of()).stream()
             .allMatch(observed -> isPresentIn(observed, after))
         && Stream.concat(before.entries().keySet().stream(), after.entries().keySet().stream())
             .filter(key -> !Objects.equals(before.entries().get(key), after.entries().get(key)))

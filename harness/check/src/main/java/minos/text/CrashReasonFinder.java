@@ -20,7 +20,10 @@ public final class CrashReasonFinder {
   private static final Predicate<String> HAS_ALPHANUMERIC =
       Pattern.compile("[\\p{L}\\p{N}]").asPredicate();
 
-  /** Matches the first line of an error report, not its stack trace or quoted code. */
+  /**
+   * Matches the first line of an error report, such as {@code TypeError: x}, but not indented stack
+   * frames or quoted code such as {@code throw new Error(x)}.
+   */
   private static final Predicate<String> ERROR_LINE =
       Pattern.compile("(?i)^(?!\\s|throw ).*(error|exception|panic|panicked|fatal)\\b(?!\\()")
           .asPredicate();
@@ -38,22 +41,22 @@ public final class CrashReasonFinder {
           Pattern.compile(
               "(?m)^Traceback \\(most recent call"
                   + " last\\):.*\\n(?:(?!Traceback).*\\n){1,100}?([\\w.]*(?:Error|Exception)\\b.*)"),
-          // Java: before the first frame
+          // Java: the line before the first frame
           Pattern.compile(
               "(?m)^(?:Exception in thread \"[^\"]*\""
                   + " )?(\\S*[A-Z]\\w*(?:Exception|Error|Throwable)\\b.*)(?:\\n[ \\t]+(?:at"
                   + " |\\.\\.\\. ).*|\\nCaused by: .*|\\n[ \\t]+Suppressed: .*){1,500}"),
-          // Node: before the first frame, sometimes with more lines between
+          // Node.js: the line before the first frame, sometimes with more lines between
           Pattern.compile(
               "(?m)^((?:Uncaught )?\\w*Error\\b.*)(?:\\n.*){0,9}?(?:\\n[ \\t]+at .*){1,300}"),
-          // Go: before the stacks of all goroutines
+          // Go: the line before the stacks of all goroutines
           Pattern.compile("(?m)^((?:panic|fatal error): .*)(?:\\n.*){0,20}?\\n+goroutine (?s:.*)"),
           // Rust: the location, the reason on the next line, then the frames
           Pattern.compile(
               "(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n(?!stack backtrace|note:"
                   + " ).+)?)(?:\\nstack backtrace:|\\n"
                   + " +.*){0,300}"),
-          // Node: the line below the caret, even without a stack trace
+          // Node.js: the line below the caret, even without a stack trace
           Pattern.compile("(?m)^ *\\^+\\n+(.+)(?:\\n.*){0,60}?\\nNode\\.js v.*"),
           // Python: the first of chained exceptions
           Pattern.compile(
@@ -84,8 +87,8 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason the reason, not truncated: the cut would move with the lengths of the paths and
-   *     numbers in it, so the same crash would get different fingerprints
+   * @param reason the full reason. Truncating it would give the same crash different fingerprints,
+   *     since the paths and numbers in it vary in length
    * @param report the crash report, including its stack trace
    * @param laterOutput the output after the report
    */

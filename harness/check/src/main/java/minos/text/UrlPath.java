@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** Encodes and decodes the paths of URLs. */
 public final class UrlPath {
+  private static final int UTF8_BYTES_PER_CHARACTER_MAX = 4;
+
   private UrlPath() {}
 
   /** Percent-encodes a path, except for its slashes. */
@@ -22,7 +24,7 @@ public final class UrlPath {
 
   /** Decodes percent-encoded text; empty if it is malformed or not UTF-8. */
   public static Optional<String> decode(String text) {
-    ByteBuffer bytes = ByteBuffer.allocate(4 * text.length());
+    ByteBuffer bytes = ByteBuffer.allocate(UTF8_BYTES_PER_CHARACTER_MAX * text.length());
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '%') {

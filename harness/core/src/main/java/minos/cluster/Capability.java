@@ -89,8 +89,8 @@ public enum Capability {
 
   /** Whether the capability needs support from the store, not just from its operating system. */
   public boolean needsHelp() {
-    // False for LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER, although they depend on the
-    // store: they matter only together with DISK_ROT or MEMBER_ROLES, for which this is true.
+    // OS_LEVEL includes LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER, although they depend on
+    // the store. They matter only together with DISK_ROT or MEMBER_ROLES, which OS_LEVEL omits.
     return !Capabilities.OS_LEVEL.contains(this);
   }
 

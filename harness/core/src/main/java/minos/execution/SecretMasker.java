@@ -75,8 +75,8 @@ record SecretMasker(Secrets secrets) {
   }
 
   /**
-   * Masks a log, or all logs in a folder. Keeps file sizes, since the recorded arrival times refer
-   * to byte offsets.
+   * Masks a log, or all logs in a folder. Keeps file sizes, since a log's {@code .times} file
+   * records by byte offset when the output arrived.
    */
   void maskLogs(Path path) throws FileAccessException {
     if (secrets.isEmpty() || !Files.exists(path)) {

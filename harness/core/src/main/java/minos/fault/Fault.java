@@ -147,8 +147,9 @@ public sealed interface Fault {
 
   /** A group of faults that one operation heals together. */
   enum Family {
-    // Arguments: the operations that inject and heal, the RequiredState of a target node, the
-    // DenseUse (how --fault-schedule dense uses the family), and the FamilyTraits.
+    // Arguments: the operation that injects ("" for the label of the type), the one that heals,
+    // the RequiredState of a target node, the DenseUse (how --fault-schedule dense uses the
+    // family), and the FamilyTraits.
     PARTITION(
         "start-partition",
         "stop-partition",
@@ -306,7 +307,8 @@ public sealed interface Fault {
   }
 
   /**
-   * The random-target fallback if no leader is known: {@code kill-leader} becomes {@code kill-one}.
+   * This fault with a random target, for when no leader is known: {@code kill-leader} becomes
+   * {@code kill-one}.
    */
   default Fault leaderlessVariant() {
     if (!needsLeader()) {
@@ -381,8 +383,8 @@ public sealed interface Fault {
   }
 
   /**
-   * Whether this fault waits for its system call while other faults proceed; see {@link
-   * minos.cluster.CallPoint.Timing#ARMED}.
+   * Whether this fault waits in the background until a server makes a certain system call, while
+   * other faults proceed; see {@link minos.cluster.CallPoint.Timing#ARMED}.
    */
   default boolean isArmed() {
     return this instanceof Resolved resolved

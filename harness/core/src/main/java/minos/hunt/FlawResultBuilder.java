@@ -17,7 +17,10 @@ import minos.hunt.FlawResult.ConditionsResult;
 import minos.hunt.FlawResult.Cost;
 import minos.run.Test;
 
-/** Collects the trials (simulated runs) of one planted flaw. A catch is one that found a bug. */
+/**
+ * Collects the trials (simulated runs) of one flaw (planted bug). A catch is a trial that found a
+ * bug.
+ */
 final class FlawResultBuilder {
   private static final int EXAMPLES_MAX = 100;
 

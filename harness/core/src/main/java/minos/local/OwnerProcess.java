@@ -57,7 +57,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
     try {
       String stat = Files.readString(Path.of("/proc/" + processId + "/stat"));
       // The second field, the command in parentheses, may itself hold spaces and parentheses.
-      String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      String[] afterCommand = stat.substring(stat.lastIndexOf(')') + ") ".length()).split(" ", -1);
       return Optional.of(
           Long.parseLong(afterCommand[START_TIME_FIELD - FIRST_FIELD_AFTER_COMMAND]));
     } catch (IOException e) { // The process has ended, or this system has no /proc.

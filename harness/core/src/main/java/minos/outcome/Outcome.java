@@ -140,7 +140,7 @@ public record Outcome(
     return new VerdictRenderer(this).render();
   }
 
-  /** The part of the {@link #verdict} that is about the run itself. */
+  /** The part of the {@link #verdict} that is about the run itself, not about its history. */
   public Verdict runVerdict() {
     return new VerdictRenderer(this).renderRun();
   }

@@ -38,11 +38,11 @@ public record RunInfo(
   public static final String LOAD_START_KEY = "began";
 
   private static final String FAIL_FAST = "failFast";
-  private static final String MESSAGES = "messages between nodes";
-  private static final String FLAW_DEVIATIONS = "times the flaw was reached";
-  private static final String LOAD_NANOS = "nanoseconds of load";
-  private static final String SHRINK_NOTE = "shrunk";
-  private static final String STORE_NAME = "store name";
+  private static final String MESSAGE_COUNT_KEY = "messages between nodes";
+  private static final String FLAW_DEVIATIONS_KEY = "times the flaw was reached";
+  private static final String LOAD_NANOS_KEY = "nanoseconds of load";
+  private static final String SHRINK_NOTE_KEY = "shrunk";
+  private static final String STORE_NAME_KEY = "store name";
   private static final String CHECK_MILLIS = "checkMillis";
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
@@ -79,12 +79,12 @@ public record RunInfo(
                 argument.substring(argument.lastIndexOf('/') + 1).startsWith(name + "."));
     return isFileName || name.equals(test.deployment().system())
         ? this
-        : withClusterEntry(STORE_NAME, name);
+        : withClusterEntry(STORE_NAME_KEY, name);
   }
 
   /** The name of the user's store, from its description; empty if there is none. */
   public Optional<String> storeName() {
-    return Optional.ofNullable(clusterInfo.get(STORE_NAME));
+    return Optional.ofNullable(clusterInfo.get(STORE_NAME_KEY));
   }
 
   public RunInfo withTest(Test newTest) {
@@ -93,24 +93,27 @@ public record RunInfo(
 
   /** A copy with the number of messages that the nodes have sent, if it is known. */
   public RunInfo withMessageCount(OptionalLong number) {
-    return withLongEntry(MESSAGES, number);
+    return withLongEntry(MESSAGE_COUNT_KEY, number);
   }
 
-  /** A copy with how often the planted flaw changed a node's behavior, if that is known. */
+  /**
+   * A copy that records how often the flaw (a planted bug) changed a node's behavior, if that is
+   * known.
+   */
   public RunInfo withFlawDeviations(OptionalLong number) {
-    return withLongEntry(FLAW_DEVIATIONS, number);
+    return withLongEntry(FLAW_DEVIATIONS_KEY, number);
   }
 
   /** A copy with the actual duration of the load, if faults made it longer than planned. */
   public RunInfo withLoadDuration(long nanos) {
     boolean isLonger =
         Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_DURATION_TOLERANCE) > 0;
-    return isLonger ? withClusterEntry(LOAD_NANOS, Long.toString(nanos)) : this;
+    return isLonger ? withClusterEntry(LOAD_NANOS_KEY, Long.toString(nanos)) : this;
   }
 
   /** The test with the actual duration of its load; later operations are final reads. */
   public Test testWithActualTime() {
-    OptionalLong nanos = longEntry(LOAD_NANOS);
+    OptionalLong nanos = longEntry(LOAD_NANOS_KEY);
     return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
   }
 
@@ -134,22 +137,22 @@ public record RunInfo(
    * @param shrinkNote names the original run, and says how often this run failed when repeated
    */
   public RunInfo shrunk(String shrinkNote) {
-    return withClusterEntry(SHRINK_NOTE, shrinkNote);
+    return withClusterEntry(SHRINK_NOTE_KEY, shrinkNote);
   }
 
   /** The note on how this run was shrunk; empty if it was not. */
   public Optional<String> shrunk() {
-    return Optional.ofNullable(clusterInfo.get(SHRINK_NOTE));
+    return Optional.ofNullable(clusterInfo.get(SHRINK_NOTE_KEY));
   }
 
   /** The number of messages between nodes; empty if unknown. */
   public OptionalLong messageCount() {
-    return longEntry(MESSAGES);
+    return longEntry(MESSAGE_COUNT_KEY);
   }
 
   /** How often the planted flaw changed a node's behavior; empty if unknown or there is no flaw. */
   public OptionalLong flawDeviations() {
-    return longEntry(FLAW_DEVIATIONS);
+    return longEntry(FLAW_DEVIATIONS_KEY);
   }
 
   private OptionalLong longEntry(String name) {

@@ -19,7 +19,7 @@ import minos.run.PartSeeds.Part;
  * The faults that a run injects, and when.
  *
  * @param kinds the names in {@code --faults}, each with its faults; empty for no faults
- * @param script source of the schedule; empty if it is random
+ * @param script the script that the schedule follows; empty if the schedule is random
  * @param seed the seed for choosing targets
  * @param canTargetLeader whether the system reports its leader
  * @param isUserSelected whether the user chose the kinds, so that each must be injected
@@ -93,7 +93,10 @@ public record FaultPlan(
     return isUserSelected ? Set.of() : storeMemory.drawTypesToSkip(selected, seed.child("avoided"));
   }
 
-  /** Draws what this run skips of the opening: what earlier runs have tested, or nothing. */
+  /**
+   * The parts of the opening that this run skips, since earlier runs have tested them. A random
+   * share of the runs skips nothing, as do all runs whose faults the user chose.
+   */
   public OpeningCoverage drawSkippedOpening() {
     boolean repeats = isUserSelected || seed.child("opening").below(REPEAT_OPENING_ONE_IN) == 0;
     return repeats ? OpeningCoverage.NONE : earlierOpening;

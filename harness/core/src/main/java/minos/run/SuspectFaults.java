@@ -20,8 +20,8 @@ final class SuspectFaults {
   private static final double CREDITED_RUNS = 1;
 
   /**
-   * Less credit for a fatal type (see {@link #addFailedRun}), since it is unlikely to be blamed by
-   * chance.
+   * A type is fatal if a server did not restart after it, or the store did not recover. It gets
+   * less credit, since it is unlikely to be blamed by chance.
    */
   private static final double CREDITED_RUNS_IF_FATAL = 0.2;
 
@@ -50,9 +50,9 @@ final class SuspectFaults {
   }
 
   /**
-   * Draws the types to skip, each about as often as it was blamed in its runs. Example: after two
-   * failures in two runs, a type is skipped with probability 2 / (2 + 1), and a fatal type with 2 /
-   * (2 + 0.2).
+   * Draws the types to skip, each with a probability near the share of its runs in which it was
+   * blamed. Example: after two failures in two runs, a type is skipped with probability 2 / (2 +
+   * 1), and a fatal type with 2 / (2 + 0.2).
    *
    * @param tested a type is skipped only if it, or another type of its group, is among these
    */
@@ -76,8 +76,8 @@ final class SuspectFaults {
   }
 
   /**
-   * Names the group of types that are counted and skipped together. All power losses form one,
-   * since they reveal the same bugs; any other type is its own group.
+   * Names the group of types that are counted and skipped together. All power losses form one
+   * group, since they reveal the same bugs; any other type is its own group.
    */
   private static String group(FaultType type) {
     return discardsUnsyncedData(type) ? "power loss" : type.label();

@@ -79,7 +79,7 @@ public record Test(
     return new Test(deployment, clients, other, time, seed, partSeeds);
   }
 
-  /** A copy in which node failures make the run invalid if {@code isEnabled}; else unchanged. */
+  /** If {@code isEnabled}, makes node failures invalidate the run. Never turns that off. */
   public Test withNodeChecks(boolean isEnabled) {
     return with(faults.withNodeChecks(isEnabled));
   }
@@ -96,7 +96,7 @@ public record Test(
     return new Test(deployment, clients, faults, time, seed, others);
   }
 
-  /** The random seed of a part. */
+  /** The random seed of one part of the run: faults, operations or network. */
   public long seed(PartSeeds.Part part) {
     return partSeeds.values().getOrDefault(part, seed);
   }
@@ -117,7 +117,7 @@ public record Test(
         new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state());
   }
 
-  /** Whether it runs in virtual time. */
+  /** Whether the test runs in virtual time. */
   public boolean isSimulated() {
     return deployment.world().hasVirtualTime();
   }

@@ -79,20 +79,21 @@ record InputCheck(
         input instanceof CheckInput.HistoryFile historyFile
             ? JepsenTest.readNextTo(historyFile.file())
             : JepsenTest.NONE;
-    List<ChosenChecker> choices =
+    List<ChosenChecker> candidateCheckers =
         historyChecker.options().checkersForHistory(name, columns, jepsenTest);
     if (!printer.showsDetails()) {
-      choices = choices.stream().map(ChosenChecker::withoutExplanations).toList();
+      candidateCheckers =
+          candidateCheckers.stream().map(ChosenChecker::withoutExplanations).toList();
     }
     HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name, columns);
     AmbiguousModelCheck.Result decision =
-        history.check(choices, historyChecker.options().needsCompletions(), checks);
+        history.check(candidateCheckers, historyChecker.options().needsCompletions(), checks);
     if (decision.isDecided()) {
       writeWitness(columns, decision.choice().checker(), checks.mostLikelyModelVerdict());
     } else if (witness.isSet()) {
       printer.console().complain("--witness needs --model, since several models fit");
     }
-    warn(name, history.warnings(choices, decision).stream());
+    warn(name, history.warnings(candidateCheckers, decision).stream());
     CheckResult checkResult =
         withHints(checks.resultWith(decision.verdict()), decision.choice(), columns, jepsenTest);
     return printer.print(

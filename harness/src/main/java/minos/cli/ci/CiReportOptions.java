@@ -93,6 +93,7 @@ public final class CiReportOptions {
     }
   }
 
+  /** Whether Minos runs in GitHub Actions as its own process, not inside a test's JVM. */
   private static boolean isStandaloneOnGitHub() {
     return StandaloneProcess.isStandalone() && "true".equals(System.getenv("GITHUB_ACTIONS"));
   }

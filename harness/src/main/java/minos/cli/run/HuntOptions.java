@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code minos hunt} for flaws (planted bugs), workloads, faults and detectors. */
 final class HuntOptions {
-  private static final String MIXED = "mixed";
+  private static final String MIXED_WORKLOAD = "mixed";
 
   @Option(
       names = "--flaw",
@@ -51,7 +51,7 @@ final class HuntOptions {
       completionCandidates = CompletionCandidates.Workloads.class,
       description =
           "Use only this workload; may be repeated (default: "
-              + MIXED
+              + MIXED_WORKLOAD
               + ", which has several kinds of objects).")
   private List<String> workloads = new ArrayList<>();
 
@@ -80,7 +80,8 @@ final class HuntOptions {
             .map(Workload::name)
             .filter(name -> system.refuses(name).isEmpty())
             .toList();
-    List<String> defaults = supported.contains(MIXED) ? List.of(MIXED) : supported;
+    List<String> defaults =
+        supported.contains(MIXED_WORKLOAD) ? List.of(MIXED_WORKLOAD) : supported;
     List<String> names = workloads.isEmpty() ? defaults : workloads;
     Map<String, Workload> chosen = new LinkedHashMap<>();
     for (String name : names) {
@@ -118,11 +119,15 @@ final class HuntOptions {
 
   /** Whether only a unit test can expose the flaw. Such flaws are hunted only on request. */
   private static boolean isUnitTestOnly(PlantableFlaws system, String flaw) {
-    return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.SCENE);
+    return waysToReveal(system, flaw).contains(PlantableFlaws.SCENE);
   }
 
   private static boolean isSeenByClients(PlantableFlaws system, String flaw) {
-    return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.CLIENTS);
+    return waysToReveal(system, flaw).contains(PlantableFlaws.CLIENTS);
+  }
+
+  private static Set<String> waysToReveal(PlantableFlaws system, String flaw) {
+    return system.sights().getOrDefault(flaw, Set.of());
   }
 
   /** Each combination of a fault list and a workload to try. */

@@ -12,7 +12,8 @@ final class ScheduleSizeText {
 
   static String of(RunSchedule schedule) {
     List<String> parts = new ArrayList<>();
-    if (schedule.generatedLoad().isEmpty()) {
+    boolean hasFixedOperations = schedule.generatedLoad().isEmpty();
+    if (hasFixedOperations) {
       parts.add(pluralize(schedule.operationCount(), "operation"));
     }
     parts.add(pluralize(schedule.faults().size(), "fault"));
@@ -20,7 +21,7 @@ final class ScheduleSizeText {
         .messageFaults()
         .ifPresent(faults -> parts.add(pluralize(faults.size(), "message") + " lost or late"));
     parts.add(pluralize(schedule.nodeCount(), "node"));
-    if (schedule.generatedLoad().isEmpty()) {
+    if (hasFixedOperations) {
       parts.add(pluralize(schedule.activeClients().size(), "client"));
     }
     String length = Durations.readable(schedule.endNanos());

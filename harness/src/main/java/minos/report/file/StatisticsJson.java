@@ -43,13 +43,13 @@ final class StatisticsJson {
     replication.messagesPerOperation().ifPresent(number -> root.put("messagesPerOp", number));
     replication
         .visibilityLatency()
-        .ifPresent(stable ->
+        .ifPresent(visibility ->
             root.putObject("stable")
-                .put("elements", stable.count())
-                .put("p50Nanos", stable.p50())
-                .put("p95Nanos", stable.p95())
-                .put("p99Nanos", stable.p99())
-                .put("maxNanos", stable.max()));
+                .put("elements", visibility.count())
+                .put("p50Nanos", visibility.p50())
+                .put("p95Nanos", visibility.p95())
+                .put("p99Nanos", visibility.p99())
+                .put("maxNanos", visibility.max()));
     ObjectNode latencies = root.putObject("latencies");
     statistics
         .latencies()

@@ -50,8 +50,8 @@ public record FindingSummary(
   }
 
   private static String describeGap(TrackedFinding finding) {
-    List<String> trigger = finding.key().trigger().orElse(List.of());
-    if (trigger.isEmpty()) {
+    List<String> triggeringFaults = finding.key().trigger().orElse(List.of());
+    if (triggeringFaults.isEmpty()) {
       return "other bugs that show as '%s': they would count as the quarantined %s"
           .formatted(finding.key().symptom().describe(), finding.fingerprint());
     }

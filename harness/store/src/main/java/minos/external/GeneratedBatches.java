@@ -24,7 +24,7 @@ import minos.run.Workload;
  */
 final class GeneratedBatches {
   private static final int BATCH_SIZE = 1_000;
-  private static final int OPERATIONS_MAX = 10 * BATCH_SIZE;
+  private static final int OPERATIONS_PER_BATCH_MAX = 10 * BATCH_SIZE;
   private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(10);
 
   private final String workload;
@@ -57,9 +57,10 @@ final class GeneratedBatches {
   private Generator generatorAt(long batchNumber, List<Invocation> load, int position) {
     return context -> {
       if (position == load.size()) {
-        // Batch 0 stays, since it has the final reads.
+        // Forget earlier batches, except batch 0, which has the final reads.
         recentBatches.keySet().removeIf(old -> old > 0 && old < batchNumber);
-        return generatorAt(batchNumber + 1, awaitBatch(batchNumber + 1).load, 0).next(context);
+        return generatorAt(batchNumber + 1, awaitBatch(batchNumber + 1).load, /* position= */ 0)
+            .next(context);
       }
       if (position == load.size() / 2) {
         // Prefetch the next batch, so that the event loop does not wait for the program.
@@ -97,16 +98,10 @@ final class GeneratedBatches {
             .put("count", BATCH_SIZE)
             .put("keys", options.keys())
             .toString();
-    Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
+    Batch batch;
     try (RunningUserProgram running = program.start()) {
-      boolean unused =
-          running.exchangeWithin(
-              BATCH_TIMEOUT,
-              request,
-              it -> {
-                requestAndReadBatch(it, request, batch);
-                return true;
-              });
+      batch =
+          running.exchangeWithin(BATCH_TIMEOUT, request, it -> requestAndReadBatch(it, request));
     }
     if (batch.load.isEmpty()) {
       throw program.failure("wrote no operation");
@@ -118,20 +113,20 @@ final class GeneratedBatches {
     return batch;
   }
 
-  private void requestAndReadBatch(RunningUserProgram running, String request, Batch batch)
-      throws IOException {
+  private Batch requestAndReadBatch(RunningUserProgram running, String request) throws IOException {
     try {
       running.writeLine(request);
       running.closeStdin();
     } catch (IOException e) {
       // The program exited without reading; its exit code shows whether it failed.
     }
+    Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
     for (Optional<String> line = running.readLine(); line.isPresent(); line = running.readLine()) {
       JsonNode fields = program.parseJson(line.get());
       if (!fields.path("f").isTextual()) {
         throw program.badLineError(line.get(), "which has no \"f\", the name of the operation");
       }
-      if (batch.load.size() + batch.finalReads.size() > OPERATIONS_MAX) {
+      if (batch.load.size() + batch.finalReads.size() > OPERATIONS_PER_BATCH_MAX) {
         throw program.failure(
             "wrote far more than the requested \"count\" operations; it must exit after writing"
                 + " them");
@@ -145,5 +140,6 @@ final class GeneratedBatches {
               Map.of("object", fields.path("object").asText(workload))));
     }
     running.awaitSuccess();
+    return batch;
   }
 }

@@ -24,7 +24,7 @@ public final class YamlParser {
    */
   private static final long CHARACTERS_MAX = 3L << 20;
 
-  /** The overhead per key or value, such as a comma and a space. */
+  /** What each key or value adds to {@link #expandedSize} besides its text, such as ", ". */
   private static final int SEPARATOR_CHARACTERS = 2;
 
   /** Matches a position in the parser's error message. The last match locates the error. */

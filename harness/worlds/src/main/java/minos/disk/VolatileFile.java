@@ -63,7 +63,8 @@ final class VolatileFile implements Disk.File {
       int from = 0;
       while (from < bytes.length) {
         int sectorBytes = VolatileDisk.SECTOR_BYTES;
-        long sectorEnd = (position + from) / sectorBytes * sectorBytes + sectorBytes;
+        long sector = (position + from) / sectorBytes;
+        long sectorEnd = (sector + 1) * sectorBytes;
         int to = (int) Math.min(bytes.length, sectorEnd - position);
         pieces.add(new Change(position + from, Arrays.copyOfRange(bytes, from, to)));
         from = to;
@@ -95,7 +96,8 @@ final class VolatileFile implements Disk.File {
 
   private void syncOldest(Disk.File file, int count) throws IOException {
     if (tearRandom.isPresent()) {
-      // Only the sectors that tear() picked are written yet, so a kill now leaves a torn write.
+      // So far, the backing file has only the sectors that tear() picked. If the process is killed
+      // during this extra fsync, it leaves a torn write.
       file.fsync();
     }
     for (Change change : unsynced.subList(0, count)) {
@@ -210,7 +212,8 @@ final class VolatileFile implements Disk.File {
     if (random.nextBoolean()) {
       unsynced.clear(); // none of the unsynced changes reached the disk
     }
-    // Either all changes are torn, or the oldest survive, the next is torn, and the rest are lost.
+    // In one crash of three, all changes are torn. Otherwise the oldest changes survive, the next
+    // one is torn, and the rest are lost.
     boolean tearsAllChanges = random.nextInt(3) == 0;
     int intactCount = random.nextInt(unsynced.size() + 1);
     for (int i = 0; i < unsynced.size(); i++) {

@@ -120,7 +120,7 @@ public final class Images {
       command
           .withTags(Set.of(name))
           .withLabels(labels)
-          .withForcerm(true)
+          .withForcerm(true) // removes intermediate containers even if the build fails
           .exec(callback)
           .awaitImageId(BUILD_MINUTES_MAX, TimeUnit.MINUTES);
       return id(engine, name).orElseThrow();

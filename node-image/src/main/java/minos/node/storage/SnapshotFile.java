@@ -36,8 +36,8 @@ public final class SnapshotFile implements AutoCloseable {
     int version = version(magic);
     boolean isSnapshot = version > 0;
     if (isSnapshot && version < SUPPORTED_VERSION) {
-      // An older header has no checksum. A newer one is rejected in readMetadata, once its checksum
-      // has ruled out damage.
+      // Older versions have no header checksum, so they are rejected at once. Newer versions are
+      // rejected in readMetadata, once the checksum has ruled out damage.
       throw new UnsupportedFormatException(name, version, SUPPORTED_VERSION);
     }
     int metadataBytes = isSnapshot ? header.getInt() : -1;

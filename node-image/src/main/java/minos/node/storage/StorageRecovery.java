@@ -11,8 +11,8 @@ import minos.raft.SnapshotMetadata;
 
 /**
  * Reconciles the log and the newest snapshot at startup. Removes an obsolete log left by a power
- * failure during InstallSnapshot. Sets a damaged snapshot aside under another name. Unless the log
- * still has the snapshot's entries, the server must then not vote until it has received them again;
+ * failure during InstallSnapshot. Sets a damaged snapshot aside under another name. If the log no
+ * longer has that snapshot's entries, the server must not vote until it has received them again;
  * see {@link minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened

@@ -1,6 +1,6 @@
 package minos.raft.flaw;
 
-/** Who can observe a flaw. */
+/** Who can observe a flaw: a bug that is planted in the reference store. */
 public enum FlawVisibility {
   /** The invariant checkers, which run after every server step. */
   STEPS,

@@ -5,10 +5,12 @@ import java.util.SortedSet;
 import minos.raft.NodeId;
 
 /**
- * Flaws in changes of membership. Each flaw has an id, a title, where the bug was seen, the
- * violated property, how to trigger it, and who can observe it: the invariant checks after each
- * step ({@code STEPS}), or clients, through wrong replies ({@code CLIENTS}) or slow or missing ones
- * ({@code SERVICE}). The comment above a flaw states the correct rule, then what goes wrong here.
+ * Flaws (bugs that can be planted) in changes of membership. Each flaw has an id, a title, where
+ * the bug was seen, the violated property, how to trigger it, and who can observe it: the invariant
+ * checks after each step ({@code STEPS}), or clients, through wrong replies ({@code CLIENTS}) or
+ * slow or missing ones ({@code SERVICE}). The comment above a flaw states the correct rule, then
+ * what goes wrong here. Sections are those of the Raft paper, unless Ongaro's dissertation is
+ * named.
  */
 final class MembershipFlaws {
   static final List<Flaw> ALL =

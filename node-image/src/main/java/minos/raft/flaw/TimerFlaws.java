@@ -3,10 +3,10 @@ package minos.raft.flaw;
 import java.util.List;
 
 /**
- * Flaws in timers. Each flaw has an id, a title, where the bug was seen, the violated property, how
- * to trigger it, and who can observe it ({@code SERVICE}: clients, as degraded service). Its
- * comment states the correct rule, then what goes wrong here. Sections and figures are those of the
- * Raft paper, unless the dissertation is named.
+ * Flaws (bugs that can be planted) in timers. Each flaw has an id, a title, where the bug was seen,
+ * the violated property, how to trigger it, and who can observe it ({@code SERVICE}: clients, as
+ * degraded service). Its comment states the correct rule, then what goes wrong here. Sections and
+ * figures are those of the Raft paper, unless the dissertation is named.
  */
 final class TimerFlaws {
   static final List<Flaw> ALL =
@@ -54,7 +54,7 @@ final class TimerFlaws {
               FlawVisibility.SERVICE) {
             @Override
             public long appendLeavesAfter(long logWrite) {
-              return logWrite;
+              return logWrite; // AppendEntries waits until this disk write is durable
             }
           });
 

@@ -94,9 +94,9 @@ record ScoredRun(
 
   /**
    * How long after the first request messages still count: until just before the final reads. This
-   * is computed from the history, but applied to the message log. There the gap is shorter if the
-   * first request was sent late. So the cutoff leaves a margin of up to half the pause before those
-   * reads.
+   * duration is computed from the history, but applied to the message log. If the first request was
+   * sent late, the final reads follow it sooner in the log than in the history. So the cutoff is
+   * earlier by a margin: up to half the pause between the load and the final reads.
    *
    * @param requestCount number of requests before the final reads
    */

@@ -19,7 +19,7 @@ import minos.app.course.CourseTestConfiguration.Load;
  * @param unanswered number of requests without an answer, by type
  * @param failReplies number of requests that were answered with {@code fail}
  * @param duplicates number of repeated answers
- * @param sentRequests number of requests that clients sent
+ * @param sentRequests number of requests that clients invoked, according to the history
  * @param medianLatency in seconds; empty if no request was answered
  */
 record Scores(
@@ -130,7 +130,7 @@ record Scores(
     /**
      * Computes the scores from the messages so far.
      *
-     * @param sentRequests number of requests that clients sent
+     * @param sentRequests number of requests that clients invoked, according to the history
      */
     Scores scores(long sentRequests) {
       Map<String, Long> unanswered = new HashMap<>();

@@ -209,8 +209,8 @@ public record StoreCache(Path root, String searchPath) {
     if (sources.isEmpty()) {
       return;
     }
-    // Code that uses Minos needs its Java version.
-    String release = minosClassPath.isPresent() ? "21" : "17";
+    // Code that compiles against Minos needs the Java release that Minos is built for.
+    String javaRelease = minosClassPath.isPresent() ? "21" : "17";
     String classPath = "lib:lib/*" + minosClassPath.map(it -> ":" + it).orElse("");
     // Set -sourcepath, or javac would recompile sources that it finds in the jars.
     List<String> arguments =
@@ -220,7 +220,7 @@ public record StoreCache(Path root, String searchPath) {
                 "-sourcepath",
                 ".",
                 "--release",
-                release,
+                javaRelease,
                 "-cp",
                 classPath,
                 "-d",

@@ -24,7 +24,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
     return switch (request.path("type").asText()) {
       case "read" -> Optional.of(read(client, key));
       case "write" -> {
-        // Called for its side effect: it picks the replica that replace then writes to.
+        // Called for its side effect: it picks the replica for the write below.
         JsonNode unused = consistency.visibleValue(client, key);
         consistency.replace(client, key, value(request, "value"));
         yield Optional.of(ok("write"));

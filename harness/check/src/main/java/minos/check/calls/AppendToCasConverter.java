@@ -32,9 +32,10 @@ final class AppendToCasConverter {
   private static final long EMPTY_KEY = -1;
 
   private static final int NO_ID = -1;
+  private static final int NO_WRITE = RegisterTransitions.ANY;
 
   private final OneValue model;
-  private final List<Optional<Deed>> effects;
+  private final List<Optional<Deed>> effectByF;
   private final Calls calls;
   private final Columns columns;
 
@@ -45,12 +46,12 @@ final class AppendToCasConverter {
   private final Set<Integer> partLengths = new TreeSet<>();
 
   /**
-   * Whether the object can be nil, and whether it can be the empty string; appends treat them
-   * alike, so both share {@link #emptyId}, and only one may occur.
+   * Whether the object can be nil. Appends treat nil like the empty string, so both share {@link
+   * #emptyId}, and the conversion is impossible if both can occur.
    */
   private boolean mayBeNil;
 
-  private boolean mayBeEmpty;
+  private boolean mayBeEmptyString;
 
   /** String ids, keyed by (prefix id, id of the last part). */
   private final DenseNumbering stringIds = new DenseNumbering();
@@ -60,12 +61,15 @@ final class AppendToCasConverter {
   /** For each observed append, maps its part id to the id of the preceding string. */
   private final Map<Integer, Integer> prefixByPart = new HashMap<>();
 
-  /** The string id of each observed value; absent if the calls cannot produce that string. */
+  /**
+   * Maps the id that an observed value has in the columns to its string id; absent if the calls
+   * cannot produce that string.
+   */
   private final Map<Integer, Integer> stringIdByValue = new HashMap<>();
 
-  private AppendToCasConverter(OneValue model, List<Optional<Deed>> effects, Calls calls) {
+  private AppendToCasConverter(OneValue model, List<Optional<Deed>> effectByF, Calls calls) {
     this.model = model;
-    this.effects = effects;
+    this.effectByF = effectByF;
     this.calls = calls;
     columns = calls.columns();
   }
@@ -75,15 +79,15 @@ final class AppendToCasConverter {
    * which appends produced a string.
    */
   static Optional<RegisterCalls> convert(
-      OneValue model, List<Optional<Deed>> effects, Calls calls) {
-    AppendToCasConverter converter = new AppendToCasConverter(model, effects, calls);
+      OneValue model, List<Optional<Deed>> effectByF, Calls calls) {
+    AppendToCasConverter converter = new AppendToCasConverter(model, effectByF, calls);
     return converter.tryCollectParts() && converter.trySplitAll()
         ? Optional.of(converter.registerCalls())
         : Optional.empty();
   }
 
   private Optional<Deed> effect(int call) {
-    return effects.get(columns.f(calls.op()[call]));
+    return effectByF.get(columns.f(calls.op()[call]));
   }
 
   private int argument(int call) {
@@ -114,7 +118,7 @@ final class AppendToCasConverter {
     return isConvertible
         && !appended.isEmpty()
         && appended.stream().noneMatch(written::contains)
-        && !(mayBeNil && mayBeEmpty);
+        && !(mayBeNil && mayBeEmptyString);
   }
 
   private boolean tryAddCas(int pair, Set<String> written) {
@@ -124,7 +128,7 @@ final class AppendToCasConverter {
 
   private boolean tryAddWrite(@Nullable Object value, Set<String> written) {
     mayBeNil |= value == null;
-    mayBeEmpty |= "".equals(value);
+    mayBeEmptyString |= "".equals(value);
     return value == null || "".equals(value) || tryAddPart(value, written);
   }
 
@@ -159,7 +163,7 @@ final class AppendToCasConverter {
     for (int value : observedValues) {
       String text = asString(value);
       boolean isPossibleNil = mayBeNil && value == Values.NIL;
-      boolean isPossibleEmpty = mayBeEmpty && "".equals(text);
+      boolean isPossibleEmpty = mayBeEmptyString && "".equals(text);
       if (isPossibleNil || isPossibleEmpty) {
         stringIdByValue.put(value, emptyId);
       } else if (text != null && !text.isEmpty()) {
@@ -266,12 +270,12 @@ final class AppendToCasConverter {
     for (int call = 0; call < readValues.length; call++) {
       int argument = argument(call);
       readValues[call] = RegisterTransitions.ANY;
-      writtenValues[call] = RegisterTransitions.ANY;
+      writtenValues[call] = NO_WRITE;
       switch (effect(call).orElseThrow()) {
         case READ -> {
           int result = columns.result(calls.op()[call]);
-          boolean observesValue = result != Values.NIL || model.nilIsFound();
-          readValues[call] = observesValue ? observedId(result, call) : RegisterTransitions.ANY;
+          boolean matchesAnyValue = result == Values.NIL && !model.nilIsFound();
+          readValues[call] = matchesAnyValue ? RegisterTransitions.ANY : observedId(result, call);
         }
         case DELETE -> writtenValues[call] = emptyId;
         case WRITE -> writtenValues[call] = writtenId(asString(argument));

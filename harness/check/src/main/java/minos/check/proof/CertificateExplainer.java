@@ -55,7 +55,7 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> overwritten(Certificate.Overwritten certificate) {
-    String readerF = certificate.reader().f();
+    String readerName = certificate.reader().f();
     Reason origin =
         certificate.sources().isEmpty()
             ? Reason.of("The object began with %s, and no operation restored it.")
@@ -75,7 +75,7 @@ final class CertificateExplainer {
                 moment(completedAt(certificate.intervening()))),
         Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
             .formatted(
-                readerF, moment(invokedAt(certificate.reader())), value(certificate.value())));
+                readerName, moment(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
   private static List<Reason> reappeared(Certificate.Reappeared certificate) {

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * Checks sequential consistency of registers with unique values as strong-session serializability,
  * with one transaction per operation. That check infers dependencies from the reads, and finds
  * contradictions much faster than a search.
+ *
+ * <p>An {@link Access} "finds" the value that it reads or expects, and "leaves" the value that it
+ * writes.
  */
 final class RegistersAsTransactions {
   private static final Isolation LEVEL =
@@ -82,7 +85,7 @@ final class RegistersAsTransactions {
 
   private static boolean hasUniquePlainValues(OperationsByProcess<?> byProcess, OneValue model) {
     if (model.initial().orElse(null) instanceof Map) {
-      return false; // InitialValues would take it for a value per register.
+      return false; // InitialValues would interpret a map as one initial value per register.
     }
     Set<List<Object>> written = new HashSet<>();
     for (int operation : operations(byProcess).toArray()) {

@@ -37,17 +37,17 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
   @Override
   public Verdict check(Columns history, Budget budget) {
     try {
-      IntPredicate isRead =
+      IntPredicate isOkRead =
           op ->
               history.isOk(op)
                   && baseChecker
                       .model()
                       .onlyReads(CallsByObject.call(baseChecker.model(), history, op));
-      Verdict stateVerdict = checkStates(history, isRead, budget);
+      Verdict stateVerdict = checkStates(history, isOkRead, budget);
       if (!checksSessions || stateVerdict.validity() == Validity.INVALID) {
         return stateVerdict;
       }
-      return new SessionOrder(history, isRead, initialValue())
+      return new SessionOrder(history, isOkRead, initialValue())
           .violation()
           .map(reason -> Verdicts.invalid(name(), reason))
           .orElse(stateVerdict);
@@ -61,12 +61,13 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
    * the start of the run. Final reads move to the first final read, since an update of unknown
    * outcome may still be spreading between nodes.
    */
-  private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
-    IntPredicate isFinalRead = op -> isRead.test(op) && isFinal(history, op);
-    IntPredicate isOrdinaryRead = op -> isRead.test(op) && !isFinal(history, op);
+  private Verdict checkStates(Columns history, IntPredicate isOkRead, Budget budget) {
+    IntPredicate isFinalRead = op -> isOkRead.test(op) && isFinal(history, op);
+    IntPredicate isOrdinaryRead = op -> isOkRead.test(op) && !isFinal(history, op);
     int firstFinalRead =
         IntStream.range(0, history.size()).filter(isFinalRead).findFirst().orElse(history.size());
-    // Ordinary reads of a lagging node can occur even after the first final read.
+    // A read is final by its field, not by its time: ordinary reads of a lagging node can occur
+    // even after the first final read.
     Columns backdated =
         history
             .withBeginsAt(isFinalRead, op -> history.time(history.invoked(firstFinalRead)))
@@ -76,7 +77,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             name(),
             "Even if reads may be stale: ",
             baseChecker.named(name()).check(backdated, budget));
-    boolean hasReads = IntStream.range(0, history.size()).anyMatch(isRead);
+    boolean hasReads = IntStream.range(0, history.size()).anyMatch(isOkRead);
     boolean hasFinalReads = firstFinalRead < history.size();
     return verdict.validity() == Validity.VALID && hasReads && !hasFinalReads
         ? Verdict.unknown(

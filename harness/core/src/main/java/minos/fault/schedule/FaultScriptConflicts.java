@@ -57,8 +57,10 @@ final class FaultScriptConflicts {
   }
 
   private static Optional<String> nodeConflict(Entry active, Entry next, String nodes) {
-    if (active.fault().family().has(FamilyTrait.TAKES_NODES_DOWN)
-        && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY) {
+    boolean needsNodeThatIsDown =
+        active.fault().family().has(FamilyTrait.TAKES_NODES_DOWN)
+            && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY;
+    if (needsNodeThatIsDown) {
       return Optional.of(nodes + " is down at that time");
     }
     boolean isSameFamily = active.fault().family() == next.fault().family();

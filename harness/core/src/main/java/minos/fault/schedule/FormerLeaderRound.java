@@ -14,7 +14,10 @@ import minos.fault.schedule.RoundStep.Purpose;
 
 /**
  * Draws a short round of faults in which a deposed leader gets a chance to lead again. The diagrams
- * have three nodes; {@code -} is partitioned, {@code E} is elected, and {@code *} restarts.
+ * show three nodes over time: {@code =} is connected, {@code -} is partitioned, {@code E} is
+ * elected, and {@code *} restarts.
+ *
+ * <p>Injecting a fault returns the step that heals it; the fault lasts until that step is added.
  */
 final class FormerLeaderRound {
   private final DenseFaults faults;
@@ -36,8 +39,8 @@ final class FormerLeaderRound {
   }
 
   /**
-   * The store must report its leader, since the new leader has to be cut off before its first write
-   * reveals it.
+   * Whether this round can run. The store must report its leader: inferring the new leader from its
+   * first write would be too late, since it has to be cut off before that write.
    */
   boolean isPossible() {
     return targets.view().leader().isPresent()

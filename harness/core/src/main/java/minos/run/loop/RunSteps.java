@@ -17,7 +17,10 @@ final class RunSteps {
    * @param isDone a pure query: it starts and stops nothing
    */
   record Step(Phase phase, Runnable start, BooleanSupplier isDone) {
-    /** Creates a step that runs after the history ends. It must drive the event loop itself. */
+    /**
+     * Creates a step that runs after the history ends. If {@code work} needs the event loop, it
+     * must run the loop itself.
+     */
     static Step afterHistory(Runnable work) {
       return new Step(Phase.DONE, work, () -> true);
     }

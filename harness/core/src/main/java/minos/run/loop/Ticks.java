@@ -13,12 +13,12 @@ final class Ticks {
   private static final long STALL_NANOS = 100_000_000;
 
   private long count;
-  private long dueNanos = Long.MAX_VALUE;
+  private long nextTickDueNanos = Long.MAX_VALUE;
   private long longestDelayNanos;
 
   /** Counts a tick, and returns whether it is the first tick of a second. */
   boolean tickBeginsSecond(long nanos) {
-    longestDelayNanos = Math.max(longestDelayNanos, nanos - dueNanos);
+    longestDelayNanos = Math.max(longestDelayNanos, nanos - nextTickDueNanos);
     boolean beginsSecond = count % TICKS_PER_SECOND == 0;
     count++;
     return beginsSecond;
@@ -26,7 +26,7 @@ final class Ticks {
 
   /** Records when the next tick is due, and returns the delay until then. */
   long planNextTick(long nanos) {
-    dueNanos = nanos + PERIOD_NANOS;
+    nextTickDueNanos = nanos + PERIOD_NANOS;
     return PERIOD_NANOS;
   }
 

@@ -93,8 +93,8 @@ final class ConsistencyOptions {
   }
 
   /**
-   * Whether {@code --consistency} is given, and names a non-transactional model or an isolation
-   * level that depends on the real-time order across processes.
+   * True for isolation levels that depend on the real-time order across processes, and for all
+   * non-transactional models. False without {@code --consistency}.
    */
   boolean needsRealTime() {
     if (consistency == null || consistency.startsWith("strong-session-")) {
@@ -105,7 +105,7 @@ final class ConsistencyOptions {
         || !isTransactional();
   }
 
-  /** Whether {@code --consistency} must be an isolation level, since it names no other model. */
+  /** Whether {@code --consistency} is taken as an isolation level, as any unknown name is. */
   private boolean isTransactional() {
     return consistency != null
         && !consistency.equals(InstalledExtensions.LINEARIZABLE)

@@ -32,8 +32,8 @@ public final class OverviewChart {
     new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);
     timeline
         .contradiction()
-        .ifPresent(violation -> {
-          double x = axis.x(violation.endNanos());
+        .ifPresent(contradiction -> {
+          double x = axis.x(contradiction.endNanos());
           markup.open("g", "class", "seen").textTag("title", "end of the contradiction");
           markup.emptyTag("line", "x1", x, "x2", x, "y1", 2, "y2", BOTTOM).close();
         });

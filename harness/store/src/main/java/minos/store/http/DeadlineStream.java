@@ -60,7 +60,8 @@ final class DeadlineStream extends FilterInputStream {
    */
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    // Allow one read past the deadline, in case Minos itself was slow.
+    // Comparing the time of the last read, not the current time, allows one read past the
+    // deadline, in case Minos itself was slow.
     if (lastReadNanos > deadlineNanos) {
       throw new SocketTimeoutException("Read timed out");
     }

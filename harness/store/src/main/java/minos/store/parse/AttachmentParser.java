@@ -43,8 +43,8 @@ final class AttachmentParser {
             "and 'attach' exclude each other, since Minos starts no attached server; keep one");
       }
     }
-    boolean arePods = fields.hasMapping(KEY);
-    int portsNumberedByAddress = arePods ? 0 : 1;
+    boolean selectsPods = fields.hasMapping(KEY);
+    int portsNumberedByAddress = selectsPods ? 0 : 1;
     Optional<ServerPort> portWithoutNumber =
         ports.stream()
             .skip(portsNumberedByAddress)
@@ -56,7 +56,7 @@ final class AttachmentParser {
           "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
               .formatted(portWithoutNumber.get().name()));
     }
-    return Optional.of(arePods ? parsePods(fields.firstSection(KEY)) : parseAddresses(fields));
+    return Optional.of(selectsPods ? parsePods(fields.firstSection(KEY)) : parseAddresses(fields));
   }
 
   private static Attachment parseAddresses(YamlFields fields) {

@@ -289,8 +289,8 @@ record RoleParser(
   }
 
   /**
-   * Whether Minos can find the role's leader. The patterns in {@code events} apply only to the
-   * first role that clients talk to.
+   * Whether Minos can find the role's leader. That takes a {@code leads} request, or log patterns
+   * under {@code events}, which apply only to the first role that clients talk to.
    */
   private boolean canFindLeader(Draft draft, List<String> clientRoles) {
     if (draft.use != NodeRole.Use.SERVER) {

@@ -24,8 +24,8 @@ public sealed interface RequestResult {
    * @param status the HTTP or gRPC status, or the exit code of a command
    * @param text the body of the response, or standard output
    * @param errors the standard error of a command, or the name and message of a gRPC status
-   * @param maybeTruncatedUri the request URI, present only if the response had no length and may be
-   *     truncated
+   * @param maybeTruncatedUri the request URI; present only if the response declared no length, so
+   *     that its body may be truncated
    */
   record Answer(int status, String text, String errors, Optional<URI> maybeTruncatedUri)
       implements RequestResult {

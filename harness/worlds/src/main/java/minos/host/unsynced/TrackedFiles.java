@@ -23,7 +23,10 @@ final class TrackedFiles {
   /** Files that are being created, whose inode is not known yet. */
   private final Set<Path> pendingCreations = new HashSet<>();
 
-  /** Recently synced untracked files, in case they are later moved into the data folder. */
+  /**
+   * Untracked files that were synced recently. If one is later moved into the data folder, its
+   * synced content counts as durable.
+   */
   private final SequencedMap<FileStatus.Inode, FileStatus> syncedElsewhere = new LinkedHashMap<>();
 
   /** Files moved into the data folder with no observed sync. */

@@ -26,7 +26,7 @@ public final class ConnectionOwners {
   /** The owner of a connection that some other process opened, such as a client. */
   static final String NOT_A_NODE = "";
 
-  /** Stands in for a node name where only the processes matter. */
+  /** A dummy node name for the static methods, which look up processes by pid alone. */
   private static final String UNNAMED_NODE = "";
 
   /** Without /proc, {@link LsofSockets} reports the pid in place of an inode. */

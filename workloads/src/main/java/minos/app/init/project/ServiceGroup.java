@@ -98,10 +98,10 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     for (List<ComposeService> group : groups.values()) {
       String firstName = group.getFirst().name();
       String stem = stem(firstName).isEmpty() ? "node" : stem(firstName);
-      boolean namesServiceOutsideGroup =
+      boolean isNameOfOtherService =
           file.serviceNames().contains(stem)
               && group.stream().noneMatch(it -> it.name().equals(stem));
-      boolean isTaken = usedNames.contains(stem) || namesServiceOutsideGroup;
+      boolean isTaken = usedNames.contains(stem) || isNameOfOtherService;
       String name = group.size() == 1 || isTaken ? firstName : stem;
       usedNames.add(name);
       all.add(new ServiceGroup(name, group, kind(file, group, hasReplicatedGroup)));
@@ -111,8 +111,8 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
 
   /** The name without its number and replica words: {@code redis} for {@code redis-replica-2}. */
   private static String stem(String name) {
-    String unnumbered =
-        name.toLowerCase(Locale.ROOT).replaceFirst("([-_.]?\\d+[a-z]?|[-_.][a-e])$", "");
+    String numberSuffix = "([-_.]?\\d+[a-z]?|[-_.][a-e])$"; // such as "2", "-1a" or "_b"
+    String unnumbered = name.toLowerCase(Locale.ROOT).replaceFirst(numberSuffix, "");
     return REPLICA_WORD.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
   }
 
@@ -175,9 +175,9 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     return Stream.of(service.name(), imageName(service))
         .flatMap(name ->
             DEFAULT_PORTS.stream()
-                .map(entry -> entry.split(" ", 2))
-                .filter(entry -> name.contains(entry[0]))
-                .map(entry -> entry[1]))
+                .map(wordAndPort -> wordAndPort.split(" ", 2))
+                .filter(wordAndPort -> name.contains(wordAndPort[0]))
+                .map(wordAndPort -> wordAndPort[1]))
         .findFirst();
   }
 }

@@ -14,12 +14,15 @@ import minos.local.LocalProgram;
  * not always such a command: it can name a cached build or a machine-specific interpreter.
  */
 final class ServerCommand {
+  private static final String PREFIXES_REGEX =
+      "^((export PORT=\\d+;|cd \\S+ *(&&|;)|\\w+=\\S*|nohup|exec) +)+";
+  private static final String REDIRECTIONS_REGEX = "( +[\\d&]?>>? *\\S+)* *&? *$";
+
   /**
-   * Matches shell prefixes (cd, variables, nohup) and trailing redirections. They can be dropped,
-   * since /proc provides the folder and variables.
+   * Matches all but {@code ./db} in {@code cd n1 && A=1 nohup ./db > log &}. Those parts can be
+   * dropped, since /proc provides the folder and variables.
    */
-  private static final String SHELL_AFFIX_REGEX =
-      "^((export PORT=\\d+;|cd \\S+ *(&&|;)|\\w+=\\S*|nohup|exec) +)+|( +[\\d&]?>>? *\\S+)* *&? *$";
+  private static final String SHELL_AFFIX_REGEX = PREFIXES_REGEX + "|" + REDIRECTIONS_REGEX;
 
   /**
    * Wrappers that may set ports and folders internally. For these, use the observed command line.
@@ -43,10 +46,11 @@ final class ServerCommand {
       return observedCommand;
     }
     List<String> argv = CommandSplitter.split(bareCommand);
-    List<String> arguments = observedCommand.subList(1, observedCommand.size());
+    List<String> observedArguments = observedCommand.subList(1, observedCommand.size());
     boolean endsWithObservedArguments =
-        argv.size() > arguments.size()
-            && argv.subList(argv.size() - arguments.size(), argv.size()).equals(arguments);
+        argv.size() > observedArguments.size()
+            && argv.subList(argv.size() - observedArguments.size(), argv.size())
+                .equals(observedArguments);
     boolean isMaven = argv.getFirst().matches("mvn|\\./mvnw");
     boolean isWrapper = argv.getFirst().matches(WRAPPER_REGEX);
     return isMaven || (endsWithObservedArguments && !isWrapper) ? argv : observedCommand;

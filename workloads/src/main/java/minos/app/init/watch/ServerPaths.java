@@ -17,9 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Classifies the paths that a server is given as data or configuration. */
+/**
+ * For {@code minos init}: decides which of the paths that a server is given hold its data, and
+ * which its configuration.
+ */
 final class ServerPaths {
   private static final String NON_CONFIG_FILES = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
+  private static final String HOST_OR_HEX_ID_OR_NUMBER = "localhost|\\d[\\da-f-]*\\b|\\d+";
   private static final int CONFIGURATION_BYTES_MAX = 1 << 17;
   private static final int DEPTH_MAX = 6;
 
@@ -43,8 +47,10 @@ final class ServerPaths {
     this.firstWriteTime = firstWriteTime;
     // Match the server's folder literally, since it may contain any characters.
     String folder = Pattern.quote(server.folder().toString());
-    this.pathPattern =
-        Pattern.compile("(?<![\\w:/.{}-])(?:" + folder + "|[\\w./])[\\w./-]*(?![\\w./:=-])");
+    String wordStart = "(?<![\\w:/.{}-])";
+    String path = "(?:" + folder + "|[\\w./])[\\w./-]*";
+    String wordEnd = "(?![\\w./:=-])";
+    this.pathPattern = Pattern.compile(wordStart + path + wordEnd);
   }
 
   /**
@@ -97,11 +103,13 @@ final class ServerPaths {
    */
   private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
     // Redis changes its working directory to the --dir folder.
+    boolean followsDirOption = prefix.matches("(?is).*dir\\W+");
     boolean isWorkingDirectory =
-        prefix.matches("(?is).*dir\\W+") && server.folder().endsWith(Path.of(name).normalize());
+        followsDirOption && server.folder().endsWith(Path.of(name).normalize());
     Path path = isWorkingDirectory ? server.folder() : resolve(name);
     boolean isFolder = Files.isDirectory(path);
-    boolean isIdOrName = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
+    boolean isValueOfIdOrNameOption =
+        !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
     boolean hasSlashOrExtension = name.matches(".*(/.+|\\.[a-z]{2,4})");
     boolean isUsedByNoOtherServer =
         !otherServersTexts.isEmpty()
@@ -109,7 +117,7 @@ final class ServerPaths {
             && (isFolder || (hasSlashOrExtension && !Files.exists(path)));
     boolean containsServerFolder = server.folder().startsWith(path) && !isWorkingDirectory;
     boolean isData =
-        !isIdOrName
+        !isValueOfIdOrNameOption
             && !isProgram(name)
             && !containsServerFolder
             && (isUsedByNoOtherServer || !filesWrittenUnder(path).isEmpty());
@@ -136,9 +144,9 @@ final class ServerPaths {
    * for example, often uses the default folder.
    */
   static List<String> withDataOption(List<String> commands) {
-    // For example " --dir={data}"; empty if the last command has no such option.
-    String option =
-        commands.getLast().replaceFirst("(?s).*( -[\\w.-]+[ =]\\{data}\\S*).*|.*", "$1");
+    String dataOptionRegex = " -[\\w.-]+[ =]\\{data}\\S*"; // such as " --dir={data}"
+    // If the last command has no such option, the final ".*" matches, and the result is empty.
+    String option = commands.getLast().replaceFirst("(?s).*(" + dataOptionRegex + ").*|.*", "$1");
     return commands.stream().map(it -> it.contains("{data}") ? it : it + option).toList();
   }
 
@@ -172,7 +180,7 @@ final class ServerPaths {
     return dataPlaceholders.entrySet().stream()
         .filter(root -> file.startsWith(root.getKey()))
         .map(root -> root.getValue() + file.toString().substring(root.getKey().toString().length()))
-        .map(name -> name.replaceAll("localhost|\\d[\\da-f-]*\\b|\\d+", "*"))
+        .map(name -> name.replaceAll(HOST_OR_HEX_ID_OR_NUMBER, "*"))
         .findFirst();
   }
 

@@ -165,7 +165,7 @@ public final class KafkaCheck {
     }
   }
 
-  /** Checks that a polled message was sent by another operation, which may have committed. */
+  /** Checks that a polled message was sent by another operation that did not fail or abort. */
   private void checkSender(KafkaSteps.Message message) {
     int poll = message.operation();
     Optional<Integer> send = logOf(message).sender(message.payload());

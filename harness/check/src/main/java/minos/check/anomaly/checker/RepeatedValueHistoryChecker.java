@@ -72,28 +72,28 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
 
   /** Tries each assignment of reads to writes in turn. */
   private IsolationResult tryAssignments(ReadToWriteAssignments assignments, int transactionCount) {
-    IsolationResult first =
+    IsolationResult firstResult =
         UniqueValueHistoryChecker.check(assignments.withCurrentAssignment(), isolation, isTimedOut);
-    IsolationResult latest = first;
+    IsolationResult latestResult = firstResult;
     // The history is invalid only if every assignment shows a violation.
-    for (int tries = 1; latest instanceof IsolationResult.Violated; tries++) {
+    for (int tries = 1; latestResult instanceof IsolationResult.Violated; tries++) {
       if (!assignments.advance()) {
-        return withAmbiguityNote(first);
+        return withAmbiguityNote(firstResult);
       }
       if (tries >= Math.max(TRIED_ASSIGNMENTS_MIN, CHECKED_TRANSACTIONS_MAX / transactionCount)
           || isTimedOut.getAsBoolean()) {
         return new IsolationResult.Undecided(assignments.ambiguityReason());
       }
-      latest =
+      latestResult =
           UniqueValueHistoryChecker.check(
               assignments.withCurrentAssignment(), isolation, isTimedOut);
     }
-    return latest;
+    return latestResult;
   }
 
-  private static IsolationResult withAmbiguityNote(IsolationResult outcome) {
-    if (!(outcome instanceof IsolationResult.Violated violated)) {
-      return outcome;
+  private static IsolationResult withAmbiguityNote(IsolationResult result) {
+    if (!(result instanceof IsolationResult.Violated violated)) {
+      return result;
     }
     String note =
         "; some values were written several times: if a read saw another of these writes, there is"

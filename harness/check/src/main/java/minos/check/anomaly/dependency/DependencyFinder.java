@@ -47,7 +47,7 @@ public abstract class DependencyFinder {
   /** Under cursor stability, a read may be stale unless its transaction then writes the key. */
   private boolean isCursorStability;
 
-  /** Whether two concurrent transactions may both commit a write to the same key. */
+  /** Under prefix consistency, two concurrent transactions may both write the same key. */
   boolean allowsWriteConflicts;
 
   DependencyFinder(Transactions transactions) {
@@ -225,16 +225,20 @@ public abstract class DependencyFinder {
     }
   }
 
-  /** Adds real-time edges through a chain of auxiliary nodes, one per completed transaction. */
+  /**
+   * Adds real-time edges through a chain of auxiliary nodes, one per completed transaction. This
+   * avoids an edge for every pair of transactions.
+   */
   private void addRealTimeEdges() {
     int[] completed = transactions.byCompletion();
-    int next = 0;
+    int nextCompleted = 0;
     int chainTail = -1;
     for (RecordedTransaction transaction : transactions.all()) {
-      while (next < completed.length
-          && transactions.get(completed[next]).completedAt() < transaction.invokedAt()) {
+      while (nextCompleted < completed.length
+          && transactions.get(completed[nextCompleted]).completedAt() < transaction.invokedAt()) {
         int auxiliaryNode = graph.addAuxiliaryNode();
-        graph.addEdge(completed[next++], auxiliaryNode, DependencyGraph.REALTIME, /* key= */ 0);
+        graph.addEdge(
+            completed[nextCompleted++], auxiliaryNode, DependencyGraph.REALTIME, /* key= */ 0);
         if (chainTail >= 0) {
           graph.addEdgeFromAuxiliary(chainTail, auxiliaryNode);
         }

@@ -11,8 +11,8 @@ import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 
 /**
- * Indexes a lock's calls by fencing token, up to an event. Tokens are numbered from 0 in ascending
- * order.
+ * Indexes a lock's calls by fencing token, for a prefix of the history. Tokens are numbered from 0
+ * in ascending order.
  */
 final class LockTokens {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -23,13 +23,19 @@ final class LockTokens {
   /** For each token, the release that has it as its argument; preferably a completed one. */
   final int[] release;
 
-  /** For each token, the latest invocation among its completed calls; {@link #NONE} if none. */
+  /**
+   * For each token, the position of the latest invocation among its completed calls; {@link #NONE}
+   * if none.
+   */
   final int[] lastInvocation;
 
   /** The completed reads of each token. */
   final List<List<Integer>> reads;
 
-  /** The tokens that a completed call proves were held, ascending; {@link #heldCount} entries. */
+  /**
+   * The tokens that occur in a completed call and so were held, in ascending order; {@link
+   * #heldCount} entries.
+   */
   final int[] heldTokens;
 
   int heldCount;
@@ -72,7 +78,7 @@ final class LockTokens {
     Calls calls = lockCalls.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {
       int token = lockCalls.token()[call];
-      if (token == NONE) {
+      if (token == FencedLockCalls.NONE) {
         continue;
       }
       boolean hasReturned = calls.returned()[call] <= lastRank;

@@ -51,7 +51,10 @@ final class CoverageTree {
     minCount[node] = Math.min(minCount[2 * node], minCount[2 * node + 1]) + lazyDelta[node];
   }
 
-  /** The first uncovered moment at or after {@code from}; the last moment is never covered. */
+  /**
+   * The first uncovered moment at or after {@code from}. There always is one, since no interval
+   * covers the last moment.
+   */
   int firstUncovered(int from) {
     return firstUncovered(ROOT, /* begin= */ 0, /* end= */ leafCount, from, /* ancestorDelta= */ 0);
   }

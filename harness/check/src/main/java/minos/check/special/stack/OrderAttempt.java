@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * The result of trying to linearize the calls on a stack or priority queue, after {@link
- * CrashedTakeMatcher} has guessed which value each crashed pop or dequeue removed.
+ * CrashedTakeMatcher} has guessed which value each crashed pop or dequeue (one of unknown outcome)
+ * removed.
  *
  * @param order the linearization; empty if there is none with these guesses
  * @param blockingValues the values that prevent a linearization

@@ -33,7 +33,7 @@ public final class SessionTextReader {
   private static final Pattern DBCOP_STEP =
       Pattern.compile("(?<key>\\w+)(?<operator>:=|==)(?<value>\\d{1,18}|\\?)");
 
-  /** The id that the Plume checker gives to all aborted transactions. */
+  /** In PolySI's format, the id that the Plume checker gives to all aborted transactions. */
   private static final long ABORTED_ID = -1;
 
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
@@ -70,7 +70,7 @@ public final class SessionTextReader {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       reader.read(line.strip(), ++lineNumber);
     }
-    reader.addAccesses();
+    reader.addPolySiTransactions();
     reader.transactions.treatZeroAsInitial();
     return reader.transactions.build();
   }
@@ -78,11 +78,11 @@ public final class SessionTextReader {
   private void read(String line, long lineNumber) throws MalformedHistoryException {
     Matcher access = POLYSI_ACCESS.matcher(line);
     if (access.matches()) {
-      collectAccess(access);
+      collectPolySiAccess(access);
     } else if (line.matches("-+")) {
       dbcopSession++;
     } else if (line.startsWith("[")) {
-      parseTransactions(line, lineNumber);
+      parseDbcopTransactions(line, lineNumber);
     } else if (hasContent(line)) {
       throw malformed(lineNumber);
     }
@@ -92,7 +92,7 @@ public final class SessionTextReader {
     return !line.isEmpty() && !line.startsWith("//") && !line.startsWith("#");
   }
 
-  private void collectAccess(Matcher access) {
+  private void collectPolySiAccess(Matcher access) {
     long key = Long.parseLong(access.group("key"));
     long value = Long.parseLong(access.group("value"));
     long transaction = Long.parseLong(access.group("transaction"));
@@ -102,8 +102,7 @@ public final class SessionTextReader {
         .add(Arrays.asList(access.group("kind"), key, value));
   }
 
-  /** Groups the accesses into transactions and adds them. */
-  private void addAccesses() {
+  private void addPolySiTransactions() {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction :
         accessesByTransaction.entrySet()) {
       long id = transaction.getKey();
@@ -114,7 +113,8 @@ public final class SessionTextReader {
     }
   }
 
-  private void parseTransactions(String line, long lineNumber) throws MalformedHistoryException {
+  private void parseDbcopTransactions(String line, long lineNumber)
+      throws MalformedHistoryException {
     Matcher transaction = DBCOP_TRANSACTION.matcher(line);
     int at = 0;
     while (at < line.length()) {
