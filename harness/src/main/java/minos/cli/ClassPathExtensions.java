@@ -62,6 +62,7 @@ final class ClassPathExtensions implements InstalledExtensions {
 
   /** Names the faulty services file, since Java's error names only the class. */
   private static String explanation(Class<?> service, ClassLoader loader, Error failure) {
+    // A LinkageError writes the class a.B as a/B.
     String message = String.valueOf(failure.getMessage()).replace('/', '.');
     String file = "META-INF/services/" + service.getName();
     List<String> wordsInMessage = Arrays.asList(message.split("[^\\w.$]+"));

@@ -8,7 +8,7 @@ import minos.check.search.ParallelLoop;
  * The launcher runs this class when the archive is missing.
  */
 public final class StartupTraining {
-  /** A model program that accepts every call. */
+  /** A model program that accepts every call: it answers each line with the same JSON ($0). */
   private static final String MODEL_PROGRAM =
       "sh -c 'while read -r _; do echo \"$0\"; done' '{\"state\": [0]}'";
 
@@ -40,7 +40,8 @@ public final class StartupTraining {
       Main.execute(
           console, extensions, "run", "--in=sim", "--time=3s", "--seed=1", "--results", args[0]);
     }
-    // This must come last, or the run above would write a summary into a user's GitHub job.
+    // This must come last: in a standalone process, the run above would write a summary into a
+    // user's GitHub job.
     StandaloneProcess.markStandalone();
     Main.exit(output.finalExitCode(ExitCode.VALID, console));
   }

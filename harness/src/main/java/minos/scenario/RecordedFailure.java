@@ -48,7 +48,7 @@ public record RecordedFailure(
    * @param hasMinimalFaultGroups whether the search for the groups of faults that the failure needs
    *     has finished; see {@link Shrinker#hasMinimalFaultGroups}
    * @param otherTriggers other kinds of faults that also trigger the failure
-   * @param otherFindingRuns the first run for each unrelated finding, keyed by title
+   * @param otherFindingRuns the first run for each unrelated finding, keyed by the finding's title
    */
   public record ShrinkOutcome(
       RealTrials.Result<Optional<FinishedRun>> result,
@@ -86,7 +86,7 @@ public record RecordedFailure(
             .distinctFindings();
     if (findings.isEmpty()
         && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
-      // The recheck found nothing, but had less time than the original check. Trust the latter.
+      // Trust the stored verdict: the recheck found nothing, but it had less time.
       return List.of(
           Finding.of(
               RunCheck.HISTORY,
@@ -130,8 +130,8 @@ public record RecordedFailure(
    * Searches for the smallest run that still has the finding.
    *
    * @param isForSuite whether the goal is a regression test. If so, any symptom of the same class
-   *     counts. Operations are then generated anew, since fixed ones miss the bug when timing
-   *     changes
+   *     counts as the finding. Operations are then generated anew, since fixed ones miss the bug
+   *     when timing changes
    * @param tempFolder receives the failed runs
    */
   public ShrinkOutcome shrink(
@@ -149,7 +149,8 @@ public record RecordedFailure(
             targetFinding,
             isForSuite,
             /* otherFindingRuns= */ new ConcurrentSkipListMap<>());
-    // Operations that the run routed to particular nodes would miss a different leader.
+    // If the run chose the node of each operation, a replay would miss the leader whenever
+    // another node is elected.
     boolean replaysRecordedOperations = !system.clientsSwitchNodes();
     RealTrials<Optional<FinishedRun>> trials =
         new RealTrials<>(
@@ -165,7 +166,7 @@ public record RecordedFailure(
         new Shrinker(
             originalRun.schedule(),
             trials,
-            /* reportsLeader= */ false,
+            /* reportsLeader= */ false, // schedule() has already aimed faults at the leader
             hasFixedNodes,
             ignoreReductions);
     List<String> otherTriggers = List.of();
@@ -177,18 +178,18 @@ public record RecordedFailure(
     }
     // The result comes from the trials, which keep the smallest failed run.
     RunSchedule unused = shrinker.run();
-    boolean isComplete = !trials.isTimeUp();
+    boolean triedAllCandidates = !trials.isTimeUp();
     return new ShrinkOutcome(
         trials.measureResult(),
         trials.runCount(),
-        isComplete,
+        triedAllCandidates,
         shrinker.hasMinimalFaultGroups(),
         otherTriggers,
         context.otherFindingRuns());
   }
 
   /**
-   * The number of parallel runs: one per core in containers, and two per core outside, since
+   * The number of parallel runs: one per core in containers, and two per core otherwise, since
    * programs mostly wait. Always 1 if the system allows no parallel runs.
    */
   public int parallelism() {

@@ -50,23 +50,23 @@ final class TrendsPage {
   static String render(List<RunSummary> runs, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Trends");
     PageLayout.writeSearchForm(markup, "/trends", query);
-    Map<String, List<RunSummary>> tests = new TreeMap<>();
+    Map<String, List<RunSummary>> runsByTest = new TreeMap<>();
     for (RunSummary run : runs) {
       String flaws = run.setup().flaws().isEmpty() ? "" : " · flaw " + run.setup().flaws();
       String title = run.setup().name() + " · " + run.setup().world() + flaws;
-      List<RunSummary> testRuns = tests.computeIfAbsent(title, key -> new ArrayList<>());
+      List<RunSummary> testRuns = runsByTest.computeIfAbsent(title, key -> new ArrayList<>());
       if (testRuns.size() < RUNS_MAX) {
         testRuns.add(run);
       }
     }
-    tests.values().removeIf(TrendsPage::hasNoMeasurements);
-    tests.entrySet().stream()
+    runsByTest.values().removeIf(TrendsPage::hasNoMeasurements);
+    runsByTest.entrySet().stream()
         .limit(TESTS_MAX)
         .forEach(test -> drawCharts(markup, test.getKey(), test.getValue().reversed()));
     String omittedNote =
-        tests.size() <= TESTS_MAX
+        runsByTest.size() <= TESTS_MAX
             ? ""
-            : " " + (tests.size() - TESTS_MAX) + " more tests: use the search.";
+            : " " + (runsByTest.size() - TESTS_MAX) + " more tests: use the search.";
     markup.textTag(
         "p",
         "The last "

@@ -78,9 +78,10 @@ final class RequestRouting {
   }
 
   /**
-   * Switches away from this server, if it is still the target.
+   * If this server is still the target, follows its leader hint, or else selects the next server
+   * and backs off.
    *
-   * @param leader the server's leader hint
+   * @param leader the leader according to that server
    */
   void failOverFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
     ServerSelector selector = selectorFor(call);

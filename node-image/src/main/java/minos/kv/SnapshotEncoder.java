@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Writes a snapshot of the state machine in chunks, while commands continue (copy-on-write, Raft
  * paper §7). Equal states give equal bytes.
  *
- * <p>Each chunk is one block, with a four-byte length prefix. Blocks hold whole records: a header,
- * the sessions in LRU order, the objects by name, and an end record. The end record counts the
- * sessions and objects. Large collections continue in extra records.
+ * <p>Each chunk is a four-byte length and a block of whole records. The records of a snapshot are a
+ * header, the sessions in LRU order, the objects by name, and an end record. The end record counts
+ * the sessions and objects. Large collections continue in extra records.
  */
 public final class SnapshotEncoder {
   /** Version of this format. */

@@ -4,7 +4,7 @@ package minos.raft;
 final class OutgoingSnapshot {
   private final SnapshotMetadata metadata;
   private long offset;
-  private long sentNanos;
+  private long chunkSentAtNanos;
   private boolean awaitsAck;
 
   OutgoingSnapshot(SnapshotMetadata metadata) {
@@ -22,13 +22,13 @@ final class OutgoingSnapshot {
 
   /** Whether to send the current chunk: it was not sent yet, or its acknowledgement is overdue. */
   boolean isDue(long nowNanos, long retryTimeoutNanos, SnapshotRules rules) {
-    boolean isAckOverdue = nowNanos - sentNanos >= retryTimeoutNanos;
+    boolean isAckOverdue = nowNanos - chunkSentAtNanos >= retryTimeoutNanos;
     return !awaitsAck || (isAckOverdue && rules.retriesChunks());
   }
 
   void onChunkSent(long nowNanos) {
     awaitsAck = true;
-    sentNanos = nowNanos;
+    chunkSentAtNanos = nowNanos;
   }
 
   /**
@@ -36,7 +36,7 @@ final class OutgoingSnapshot {
    * stale, so the leader obeys it only after the ack timeout.
    */
   void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
-    boolean isAckOverdue = nowNanos - sentNanos >= ackTimeoutNanos;
+    boolean isAckOverdue = nowNanos - chunkSentAtNanos >= ackTimeoutNanos;
     if (nextOffset > offset || (isAckOverdue && rules.retriesChunks())) {
       offset = nextOffset;
       awaitsAck = false;

@@ -55,7 +55,7 @@ public interface Cluster
   }
 
   /**
-   * Starts passing node messages and events to a listener, on the run's event loop.
+   * Starts passing the nodes' messages and events to a listener, on the run's event loop.
    *
    * @return whether the cluster supports tracing
    */
@@ -91,8 +91,8 @@ public interface Cluster
   }
 
   /**
-   * How often a planted flaw has changed a node's behavior so far. At 0, no test can detect the
-   * flaw. Empty if there is no flaw or no count.
+   * How often a flaw (a planted bug) has changed a node's behavior so far. At 0, no test can detect
+   * the flaw. Empty if there is no flaw or no count.
    */
   default OptionalLong flawDeviations() {
     return OptionalLong.empty();
@@ -135,8 +135,8 @@ public interface Cluster
   }
 
   /**
-   * Removes everything that {@link SystemUnderTest#start} created, unless the cluster is kept.
-   * Idempotent.
+   * Removes everything that {@link SystemUnderTest#start} created, unless the user asked to keep
+   * the cluster. Idempotent.
    */
   @Override
   void close();

@@ -42,8 +42,8 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
     }
 
     /**
-     * Omits the identity hash that the default {@code toString} prints, which differs between runs
-     * but has no effect.
+     * Describes a sent message. Omits the identity hash that the default {@code toString} prints,
+     * which differs between runs but has no effect.
      */
     static Step of(Traced.Sent sent) {
       return new Step(
@@ -151,7 +151,10 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
     return isNearWallClock || isNearMonotonicClock(value);
   }
 
-  /** Ignores small numbers, which would all match while that clock is in its first hour. */
+  /**
+   * Ignores values up to one second: in the first hour of the monotonic clock, every small number
+   * would match.
+   */
   private static boolean isNearMonotonicClock(double nanos) {
     return nanos > 1e9 && Math.abs(nanos - RealTime.systemNanos()) < SECONDS_PER_HOUR * 1e9;
   }

@@ -29,7 +29,8 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     MachineIdentity identity =
         new MachineIdentity(
             read("/proc/sys/kernel/hostname").orElse("localhost"),
-            // Without a boot id, use a random id, so that no other process counts as local.
+            // Without a boot id, use a random id, so that no other Minos process seems to run on
+            // this machine.
             bootId.orElseGet(() -> String.valueOf(UniqueNumber.next())),
             readPidNamespace(),
             Folders.userCache(System.getenv()).resolve("boots"));

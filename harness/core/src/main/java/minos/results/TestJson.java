@@ -51,7 +51,7 @@ import minos.run.Test;
  * such as {@code faultInterval}, as a number, a boolean or a string.
  */
 final class TestJson {
-  /** The exceptions to the rule above: their fields have another name or format. */
+  /** Options that are not stored as one plain field named after the option. */
   private static final List<RunOption<?>> SPECIAL_OPTIONS =
       List.of(NODES, FAULTS, FAULT_SCRIPT, SET, CHECKS, PART_SEED, FLAW, PROGRAM, VAR, HOSTS);
 
@@ -152,11 +152,7 @@ final class TestJson {
     ClientPlan clients = test.clients().withIsolation(isolation(fields.path(ISOLATION).asText()));
     JsonNode ops = fields.path(OPS);
     return test.with(deployment)
-        .with(
-            ops.isObject()
-                ? clients.withOps(
-                    new OpScript(readOps(ops.path(LOAD)), readOps(ops.path(FINAL_OPS))))
-                : clients)
+        .with(ops.isObject() ? clients.withOps(readOpScript(ops)) : clients)
         .with(
             test.faults()
                 .withScript(readFaultScript(fields, deployment))
@@ -164,12 +160,12 @@ final class TestJson {
   }
 
   private static Deployment readDeployment(Deployment fromOptions, JsonNode fields) {
-    List<Mishap> mishaps =
+    List<Mishap> messageFaults =
         strings(fields.path(MESSAGE_FAULTS)).stream().map(Mishap::parse).toList();
     Deployment withProgram = fromOptions.running(strings(fields.path("program")));
-    var latencyWithMishaps = fromOptions.latency().map(latency -> latency.but(mishaps));
-    return withProgram
-        .apart(latencyWithMishaps)
+    var latencyWithMessageFaults = fromOptions.latency().map(latency -> latency.but(messageFaults));
+    Deployment withLatency = withProgram.apart(latencyWithMessageFaults);
+    return withLatency
         .numberedFrom(fields.path(FIRST_NODE).asInt(1)) // Older runs did not record it.
         .with(
             new Roles(fields.path(ROLES).valueStream().map(TestJson::readRole).toList()),
@@ -211,12 +207,12 @@ final class TestJson {
         fields.path("leader").asBoolean());
   }
 
-  private static void putFaultScript(FaultScript script, ObjectNode options) {
-    options.put(SCRIPT_SOURCE, script.source());
+  private static void putFaultScript(FaultScript script, ObjectNode fields) {
+    fields.put(SCRIPT_SOURCE, script.source());
     if (script.repeats()) {
-      options.put(SCRIPT_REPEATS, true);
+      fields.put(SCRIPT_REPEATS, true);
     }
-    FaultScriptJson.write(script, options.putArray(SCRIPT));
+    FaultScriptJson.write(script, fields.putArray(SCRIPT));
   }
 
   private static Optional<FaultScript> readFaultScript(JsonNode fields, Deployment deployment) {
@@ -234,6 +230,10 @@ final class TestJson {
         ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseTrusted).toList();
     fields.putArray(LOAD).addAll(toTrees.apply(script.load()));
     fields.putArray(FINAL_OPS).addAll(toTrees.apply(script.finalOps()));
+  }
+
+  private static OpScript readOpScript(JsonNode ops) {
+    return new OpScript(readOps(ops.path(LOAD)), readOps(ops.path(FINAL_OPS)));
   }
 
   /** Parses each invocation alone: without completions, a script is not a valid history. */

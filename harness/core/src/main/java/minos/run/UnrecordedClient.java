@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnrecordedClient implements AutoCloseable {
   /**
-   * Far above the history's indices, since a store may use the index to detect duplicate requests.
+   * The index of the first operation. It is far above the history's indices, since a store may use
+   * the index to detect duplicate requests.
    */
   private static final long FIRST_INDEX = 1_000_000_000;
 
@@ -29,7 +30,7 @@ public final class UnrecordedClient implements AutoCloseable {
   private int process;
   private boolean closed;
 
-  /** Opens these clients for one cluster, and numbers their operations. */
+  /** Opens unrecorded clients for one cluster, and numbers their operations. */
   public static final class Factory {
     private final ClientSource cluster;
     private final Time time;
@@ -42,7 +43,7 @@ public final class UnrecordedClient implements AutoCloseable {
     /**
      * Creates a factory.
      *
-     * @param timeout the timeout of an operation; longer than the client's own timeout
+     * @param timeout the timeout of an operation; longer than the timeout of the store's client
      */
     public Factory(ClientSource cluster, Time time, Duration timeout) {
       this.cluster = cluster;

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats {@link NotTested} entries for reports. A cause is a reason with its remedy. */
+/**
+ * Formats {@link NotTested} entries for reports. Entries with the same cause, that is, the same
+ * reason and remedy, share a line.
+ */
 public final class NotTestedText {
   private static final int LINES_MAX = 9;
   private static final int TOP_CAUSES = 3;

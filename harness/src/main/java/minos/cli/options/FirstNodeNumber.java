@@ -28,8 +28,9 @@ public final class FirstNodeNumber {
     if (names.containsAll(referencedNodes)) {
       return system.firstNode();
     }
+    List<String> namesFromOne = Deployment.nodeNames(nodes);
     BadArguments.unless(
-        Deployment.nodeNames(nodes).containsAll(referencedNodes),
+        namesFromOne.containsAll(referencedNodes),
         "a fault names %s, but the nodes are %s"
             .formatted(String.join(" and ", referencedNodes), String.join(", ", names)));
     return 1;

@@ -38,8 +38,9 @@ public final class RunTable {
     List<String> lines = new ArrayList<>(TextTable.formatRows(rows));
     lines.set(0, paint.quiet(lines.getFirst()));
     for (int i = 0; i < runs.size(); i++) {
-      String line = truncateReason(lines.get(i + 1), rows.get(i + 1), columns);
-      lines.set(i + 1, colourVerdict(line, runs.get(i), paint));
+      int rowIndex = i + 1; // row 0 has the headings
+      String line = truncateReason(lines.get(rowIndex), rows.get(rowIndex), columns);
+      lines.set(rowIndex, colourVerdict(line, runs.get(i), paint));
     }
     return lines;
   }

@@ -34,7 +34,7 @@ public final class VerdictLine {
     return verdict(validity, Headline.LINEARIZABLE);
   }
 
-  /** See {@link Headline#of}. */
+  /** The verdict on a checked property, such as linearizability; see {@link Headline#of}. */
   public static String verdict(Validity validity, String property) {
     return Headline.of(validity, property).text();
   }

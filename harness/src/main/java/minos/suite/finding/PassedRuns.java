@@ -41,7 +41,7 @@ public record PassedRuns(
     return new PassedRuns(night, store, total, countsByFaultGroup, counts);
   }
 
-  /** The number of runs with the rarest of these fault groups; the total for an empty list. */
+  /** The lowest run count among these fault groups; the number of all runs for an empty list. */
   public int countWithFaults(List<String> groups) {
     return groups.stream()
         .mapToInt(group -> countsByFaultGroup.getOrDefault(group, 0))

@@ -22,7 +22,7 @@ public final class AttemptJson {
   private static final String CIRCUMSTANCES = "circumstances";
   private static final String FAULT_UNAVAILABLE = "faultUnavailable";
   private static final String KNOWN_BUG = "knownBug";
-  private static final String SECOND_OPINION = "secondOpinion";
+  private static final String KNOSSOS_OPINION = "secondOpinion";
   private static final String OCCURRENCES = "occurrences";
   private static final String FAULT_GROUPS = "faultGroups";
   private static final String SITUATIONS_REACHED = "reached";
@@ -80,7 +80,7 @@ public final class AttemptJson {
               .occurrences()
               .forEach(it -> FindingJson.writeFields(node.withArray(OCCURRENCES).addObject(), it));
         });
-    attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
+    attempt.secondOpinion().ifPresent(comparison -> node.put(KNOSSOS_OPINION, comparison));
     CaseRunResult.Metrics metrics = attempt.metrics();
     node.put("wallMillis", attempt.times().wallTime().toMillis())
         .put("checkMillis", attempt.times().checkTime().toMillis())
@@ -115,7 +115,7 @@ public final class AttemptJson {
         SuiteJson.optionalString(node, "folder"),
         SuiteJson.optionalString(node, "fingerprint")
             .map(fingerprint -> readFinding(node, fingerprint)),
-        SuiteJson.optionalString(node, SECOND_OPINION),
+        SuiteJson.optionalString(node, KNOSSOS_OPINION),
         new CaseRunResult.Times(
             Instant.parse(JsonTrees.requiredString(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),

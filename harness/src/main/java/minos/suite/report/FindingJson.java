@@ -156,7 +156,7 @@ public final class FindingJson {
         Scenario.read(node.path("scenario")));
   }
 
-  /** Adds the fields of {@code suite.json}. */
+  /** Adds the findings, warnings and quarantines to {@code suite.json}. */
   static void writeFields(ObjectNode root, FindingSummary summary) {
     summary.commit().ifPresent(commit -> root.put("commit", commit));
     summary.findings().forEach(each -> writeFields(root.withArray("tracked").addObject(), each));

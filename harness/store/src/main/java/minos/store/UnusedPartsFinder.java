@@ -32,16 +32,16 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
 
   /** The questions that {@code minos init} left as comments in the description. */
   private Stream<NotTested> openQuestions() {
-    String mark = "# " + StoreDescription.OPEN_QUESTION_PREFIX;
+    String questionPrefix = "# " + StoreDescription.OPEN_QUESTION_PREFIX;
     List<String> lines = store.source().text().lines().toList();
     return IntStream.range(0, lines.size())
-        .filter(lineIndex -> lines.get(lineIndex).contains(mark))
+        .filter(lineIndex -> lines.get(lineIndex).contains(questionPrefix))
         .mapToObj(lineIndex ->
             new NotTested(
                 Kind.OPERATIONS,
                 Importance.HIGH,
                 "the open question in %s:%d".formatted(store.source().file(), lineIndex + 1),
-                lines.get(lineIndex).split(mark, 2)[1],
+                lines.get(lineIndex).split(questionPrefix, 2)[1],
                 "answer it, and remove the comment"));
   }
 
@@ -54,8 +54,8 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
         .forEach(runnableWorkload ->
             operationNames(workloads, runnableWorkload)
                 .forEach(name -> workloadByOperation.putIfAbsent(name, runnableWorkload)));
-    // If the description lists no operations, a built-in client offers all of them. The store may
-    // not support them, so it matters less that they were not sent.
+    // If the description lists no operations, a built-in client offers those of all workloads.
+    // The store may not support them, so it matters less that they were not sent.
     boolean listsOperations = !store.clients().operations().isEmpty();
     Collection<String> offered =
         listsOperations ? store.clients().operations() : workloadByOperation.keySet();
@@ -78,12 +78,12 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
    * known, so a rare operation may be reported wrongly.
    */
   private NotTested neverSentEntry(String operation, StoreWorkloads workloads) {
-    boolean isCertain =
+    boolean isCertainlyNeverSent =
         store.clients().customWorkloads().isEmpty()
             && workloads.defaultWorkload().equals(Optional.of(workload));
     return new NotTested(
         Kind.OPERATIONS,
-        isCertain ? Importance.REQUIRED : Importance.HIGH,
+        isCertainlyNeverSent ? Importance.REQUIRED : Importance.HIGH,
         operation,
         "no workload that " + store.source().file() + " can run sends it",
         "describe the other operations of its workload, or remove it");
@@ -110,8 +110,8 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
   }
 
   /**
-   * Returns one entry per unused value of a {@code vary} variable, so that a suite can find those
-   * that none of its runs used.
+   * Returns an entry for each value that the description lists under {@code vary} and this run does
+   * not use. A suite can thus find the values that none of its runs used.
    */
   private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();

@@ -28,6 +28,9 @@ public final class StackDumper {
   private static final Pattern WRAPPER =
       Pattern.compile("(ba|da|a|z)?sh|busybox|go|cargo|tee|sleep|tini|docker-init");
 
+  /** The type (4, little-endian) and the name of the ELF note that holds Go's build id. */
+  private static final String GO_BUILD_ID_NOTE = "\4\0\0\0Go\0\0";
+
   private StackDumper() {}
 
   /**
@@ -59,8 +62,8 @@ public final class StackDumper {
   }
 
   /**
-   * Dumps the stacks of a server on a host. If its processes are on another machine, only Java and
-   * Go yield stacks.
+   * Dumps the stacks of a server on a host. If it is on another machine, {@code localPids} is
+   * empty, and only Java and Go yield stacks.
    */
   static String dump(ServerProcess server, List<Long> localPids) throws FaultNotInjected {
     String before = server.recentOutput();
@@ -79,7 +82,7 @@ public final class StackDumper {
     return awaitStableOutput(newOutput);
   }
 
-  /** Waits until the output is non-empty and stops growing. */
+  /** Returns the output once it is non-empty and has stopped growing, or at the timeout. */
   private static String awaitStableOutput(Supplier<String> newOutput) {
     boolean unused =
         Polling.until(
@@ -108,14 +111,11 @@ public final class StackDumper {
         : Optional.empty();
   }
 
-  /**
-   * Whether the executable is a Go binary. Looks for Go's build id (ELF note "Go", type 4) near the
-   * start of the file.
-   */
+  /** Whether the executable is a Go binary, judging by its first 64 KiB. */
   private static boolean isGo(long pid) {
     try (InputStream program = Files.newInputStream(Path.of("/proc/" + pid + "/exe"))) {
       return new String(program.readNBytes(1 << 16), StandardCharsets.ISO_8859_1)
-          .contains("\4\0\0\0Go\0\0");
+          .contains(GO_BUILD_ID_NOTE);
     } catch (IOException e) {
       return false;
     }

@@ -45,8 +45,8 @@ final class PodManifests {
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
   /**
-   * Waits for the exit of the watchdog, which heals the pod's faults if Minos dies. Gives up if no
-   * watchdog starts within five minutes.
+   * Waits for the exit of the watchdog, which heals the pod's faults if Minos dies, and holds a
+   * lock file while it runs. Gives up if no watchdog starts within five minutes.
    */
   private static final String AWAIT_WATCHDOG_SCRIPT =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
@@ -87,12 +87,12 @@ final class PodManifests {
                 .put("subPath", String.valueOf(spec.dataFolders().indexOf(folder))));
     server.put("workingDir", spec.workingFolder());
     List<String> uidAndGid = spec.user().isEmpty() ? List.of() : List.of(spec.user().split(":", 2));
+    List<String> idFields = List.of("runAsUser", "runAsGroup");
     for (int i = 0; i < uidAndGid.size(); i++) {
-      server
-          .withObject("securityContext")
-          .put(i == 0 ? "runAsUser" : "runAsGroup", Long.parseLong(uidAndGid.get(i)));
+      server.withObject("securityContext").put(idFields.get(i), Long.parseLong(uidAndGid.get(i)));
     }
-    // Data folder i of the server is the subfolder i of the data volume.
+    // Data folder i of the server is the subfolder i of the data volume. One extra subfolder
+    // keeps mkdir from failing if there are no data folders.
     String folders =
         IntStream.rangeClosed(0, spec.dataFolders().size())
             .mapToObj(i -> "/data/" + i)

@@ -18,10 +18,9 @@ final class SimClock implements NodeClock {
   /** Counts the calls of {@link #set}, so that an earlier strobe can tell that it must stop. */
   private long settingGeneration;
 
-  /** The monotonic reading at the last rate change. */
-  private long readingAtChange;
+  private long monotonicNanosAtRateChange;
 
-  private long trueNanosAtChange;
+  private long trueNanosAtRateChange;
 
   /** How far the wall clock is ahead of the monotonic one. */
   private long wallOffsetNanos;
@@ -32,8 +31,8 @@ final class SimClock implements NodeClock {
 
   /** The monotonic clock of this machine, in nanoseconds. */
   long monotonicNanos() {
-    long elapsed = time.nanos() - trueNanosAtChange;
-    return readingAtChange + (rate == 1 ? elapsed : (long) (elapsed * rate));
+    long elapsed = time.nanos() - trueNanosAtRateChange;
+    return monotonicNanosAtRateChange + (rate == 1 ? elapsed : (long) (elapsed * rate));
   }
 
   long wallNanos() {
@@ -72,8 +71,8 @@ final class SimClock implements NodeClock {
     if (!(factor > 0 && Double.isFinite(factor))) {
       throw new IllegalArgumentException("the rate of a clock must be above 0, not " + factor);
     }
-    readingAtChange = monotonicNanos();
-    trueNanosAtChange = time.nanos();
+    monotonicNanosAtRateChange = monotonicNanos();
+    trueNanosAtRateChange = time.nanos();
     rate = factor;
   }
 

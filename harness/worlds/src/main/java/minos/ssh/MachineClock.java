@@ -82,7 +82,10 @@ final class MachineClock implements NodeClock {
     }
   }
 
-  /** A reboot resets the clock, and removes {@code boot-time}, which a clock fault creates. */
+  /**
+   * Whether a reboot has reset the clock. A clock fault creates the file {@code boot-time}, and a
+   * reboot removes it.
+   */
   private boolean hasRebooted() throws FaultNotInjected {
     return !host.run("test -e " + host.folder() + "/boot-time").succeeded();
   }

@@ -81,11 +81,12 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   void receive(String json) {
     JsonFields message = JsonFields.of(json);
     switch (message.string("type")) {
-      case "get" -> server.step(new Event.ReadRequested(register(parseRequest(message))));
+      case "get" ->
+          server.step(new Event.ReadRequested(assignRequestNumber(parseRequest(message))));
       case "put" -> {
         WaitingRequest put = parseRequest(message);
         PutCommand command = new PutCommand(put.key(), message.string("value"));
-        server.step(new Event.Proposed(register(put), command.encode()));
+        server.step(new Event.Proposed(assignRequestNumber(put), command.encode()));
       }
       case "hello" -> {}
       default -> {
@@ -100,7 +101,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
     return new WaitingRequest(message.string("src"), message.string("MID"), message.string("key"));
   }
 
-  private long register(WaitingRequest request) {
+  private long assignRequestNumber(WaitingRequest request) {
     waitingRequests.put(++lastRequestNumber, request);
     return lastRequestNumber;
   }
@@ -126,7 +127,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
 
   @Override
   public void abandon(long request) {
-    // Only a flaw (a planted bug) reports success here.
+    // The leader was deposed before the put committed. Only a planted bug reports success.
     respond(request, rules.reportsSuccessWhenDeposed() ? OK : REDIRECT, /* withValue= */ false);
   }
 

@@ -51,7 +51,8 @@ final class SegmentManifest {
   }
 
   /**
-   * Creates the record that ends the current batch, which is the records of one fsync.
+   * Creates the record that ends the current batch. A batch is the records that one fsync makes
+   * durable.
    *
    * @param start offset of the batch in the newest segment
    * @param contentBytes size of its records, without the trailer

@@ -3,15 +3,15 @@ package minos.app.bench;
 /** Cycles through a fixed set of keys. Not thread-safe. */
 final class KeySequence {
   private final int count;
-  private int last;
+  private int lastNumber;
 
   KeySequence(int count) {
     this.count = count;
   }
 
   String next() {
-    last = last % count + 1;
-    return name(last);
+    lastNumber = lastNumber % count + 1;
+    return name(lastNumber);
   }
 
   /** Returns the name of a key, padded with zeros to a fixed length: {@code key-0000042}. */

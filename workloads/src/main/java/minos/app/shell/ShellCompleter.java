@@ -35,7 +35,10 @@ record ShellCompleter(ShellSession session, ShellCluster cluster) implements Com
         .orElse(List.of());
   }
 
-  /** The words for a parameter in the usage of a command; {@code a|b} lists its own choices. */
+  /**
+   * The possible values of a parameter as a command's usage names it, such as {@code NODE}. The
+   * values of {@code a|b} are a and b.
+   */
   private Collection<String> candidates(String parameter) {
     return switch (parameter) {
       case "NODE" ->

@@ -55,8 +55,8 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /**
-   * Maps each element to its first {@code write} that did not fail. If all failed, uses the last
-   * write.
+   * Maps each written value to the first {@code write} of it that did not fail. If all failed, uses
+   * the last write.
    */
   public Map<Object, Integer> writesByElement() {
     Map<Object, Integer> writes = new HashMap<>();
@@ -79,7 +79,8 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** The operation's name, which Jepsen calls {@code :f}. */
   public String f(int operation) {
-    return columns.fAt(columns.f(operation));
+    int nameId = columns.f(operation);
+    return columns.fAt(nameId);
   }
 
   public boolean isOk(int operation) {

@@ -20,7 +20,8 @@ import minos.history.Columns;
 import minos.history.Operation;
 
 /**
- * Finds a linearization of a valid object, with the same algorithm that gave the verdict.
+ * Finds a linearization (a witness) of a linearizable object, with the same algorithm that gave the
+ * verdict.
  *
  * @param key the object's number
  * @param onlySearch whether to skip the specialized algorithms

@@ -47,15 +47,19 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
     int writeCount = sources(certificate.value(), certificate.reader()).size();
     boolean isInitialValue = effects.fitsInitialState(certificate.reader());
     boolean hasAtMostOneSource = writeCount + (isInitialValue ? 1 : 0) <= 1;
-    return errorUnless(
+    boolean wasReadTwice =
         effects.observed(certificate.reader(), certificate.value())
-            && effects.observed(certificate.earlierRead(), certificate.value())
-            && effects.provesReplaced(certificate.intervening(), certificate.value())
-            && (certificate.earlierRead().equals(certificate.intervening())
-                || precedes(certificate.earlierRead(), certificate.intervening()))
-            && precedes(certificate.intervening(), certificate.reader())
-            && hasAtMostOneSource,
+            && effects.observed(certificate.earlierRead(), certificate.value());
+    return errorUnless(
+        wasReadTwice && wasReplacedBetweenReads(certificate) && hasAtMostOneSource,
         "The value may have been written again.");
+  }
+
+  private boolean wasReplacedBetweenReads(Certificate.Reappeared certificate) {
+    return effects.provesReplaced(certificate.intervening(), certificate.value())
+        && (certificate.earlierRead().equals(certificate.intervening())
+            || precedes(certificate.earlierRead(), certificate.intervening()))
+        && precedes(certificate.intervening(), certificate.reader());
   }
 
   Optional<String> check(Certificate.Disagreement certificate) {

@@ -9,11 +9,12 @@ import minos.history.Operation;
 import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a violation in one sentence or step by step. */
+/** Explains a violation in one sentence or step by step, from its certificate (its proof). */
 public final class ViolationExplainer {
-  /** The limits of trying all orders; a configuration is one state of that search. */
+  /** Above this many operations, their orders are not tried. */
   private static final int OPERATIONS_MAX = 12;
 
+  /** The search of all orders gives up after this many pairs of placed operations and state. */
   private static final int CONFIGURATIONS_MAX = 20_000;
 
   private ViolationExplainer() {}

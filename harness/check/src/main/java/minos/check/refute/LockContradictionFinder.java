@@ -14,11 +14,12 @@ import minos.history.Operation;
  */
 record LockContradictionFinder(Calls calls, int refusedCall) {
 
-  /** Returns a certificate; empty if no common pattern matches. */
+  /** Returns a proof of the violation; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
     return heldTwice().or(this::tokenDidNotIncrease);
   }
 
+  /** Looks for another acquire such that no release can lie between it and the refused one. */
   private Optional<Certificate> heldTwice() {
     int lastReleaseReturn =
         callsNamed("release")

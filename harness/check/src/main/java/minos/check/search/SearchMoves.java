@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * before that write and been overwritten unread. A settled write can still be linearized until it
  * returns.
  *
- * <p>A user-defined model does not declare its reads, so a likely read is settled once it would
- * leave the state unchanged. It too can still be linearized later: put(1) is a no-op in state 1,
- * but not in state 2.
+ * <p>A user-defined model does not declare its reads, so a call that is probably a read is settled
+ * once it would leave the state unchanged. It too can still be linearized later: put(1) is a no-op
+ * in state 1, but not in state 2.
  *
  * <p>Identical calls form a <em>kind</em>. A parameter {@code i} is an index into {@link
- * OpenCalls}. An event's <em>rank</em> is its position. This file is long because it hides the bit
- * layout.
+ * OpenCalls}. An event's <em>rank</em> is its position among the events. This file is long because
+ * it hides the bit layout.
  */
 final class SearchMoves {
   /** The word offset of the bits of settled calls. */
@@ -61,8 +61,7 @@ final class SearchMoves {
 
   private final @Nullable SearchPaths paths;
 
-  /** Rank of the next return. */
-  private int rank;
+  private int nextReturnRank;
 
   /**
    * Creates the moves for a whole history or its last segment.
@@ -140,7 +139,7 @@ final class SearchMoves {
 
   private void extendPath(long[] configuration, int call) {
     if (paths != null) {
-      configuration[wordCount] = paths.addChild(configuration[wordCount], call, rank);
+      configuration[wordCount] = paths.addChild(configuration[wordCount], call, nextReturnRank);
     }
   }
 
@@ -207,7 +206,7 @@ final class SearchMoves {
     }
   }
 
-  /** Undoes the events in {@code [to, from)}; the event at {@code to} must be a return. */
+  /** Undoes the events from {@code from - 1} back to {@code to}, which must be a return. */
   void rewind(int from, int to) {
     for (int at = from - 1; at >= to; at--) {
       int call = calls.callAt(at);
@@ -219,13 +218,13 @@ final class SearchMoves {
         open.remove(call);
       }
     }
-    rank = calls.returned()[calls.callAt(to)];
-    crashed.rewind(rank);
+    nextReturnRank = calls.returned()[calls.callAt(to)];
+    crashed.rewind(nextReturnRank);
   }
 
   void prepareReturn(int call) {
-    rank = calls.returned()[call];
-    crashed.retireBefore(rank);
+    nextReturnRank = calls.returned()[call];
+    crashed.retireBefore(nextReturnRank);
     crashed.selectCandidates(transitions, open);
   }
 
@@ -304,7 +303,7 @@ final class SearchMoves {
   /** Whether a later call may read the returning write's value. */
   boolean isReturningWriteNeeded() {
     return !(transitions instanceof RegisterTransitions register)
-        || lastReadRankByValue[register.written(open.kind(OpenCalls.RETURNING))] > rank;
+        || lastReadRankByValue[register.written(open.kind(OpenCalls.RETURNING))] > nextReturnRank;
   }
 
   /** Clears the returning call's bits, which frees its slot. */
@@ -326,11 +325,12 @@ final class SearchMoves {
   /** Whether the open call is the next of its kind to take effect. */
   boolean isNextAmongIdenticalCalls(long[] configuration, int i) {
     int previousSlot = optimizations.symmetry() ? open.previousSlotOfKind(i) : -1;
-    return isPending(configuration, i) && isAbsentOrDone(configuration, open.kind(i), previousSlot);
+    return isPending(configuration, i)
+        && isAbsentOrLinearized(configuration, open.kind(i), previousSlot);
   }
 
   /** Whether there is no slot (-1), or the call in it has taken effect. */
-  private boolean isAbsentOrDone(long[] configuration, int kind, int slot) {
+  private boolean isAbsentOrLinearized(long[] configuration, int kind, int slot) {
     int offset = isWriteKind[kind] ? usedWritesOffset : SETTLED_OFFSET;
     return slot < 0 || isSet(configuration, offset, slot);
   }
@@ -345,7 +345,7 @@ final class SearchMoves {
    */
   boolean canLinearizeCrashed(long[] configuration, int kind) {
     int previousSlot = optimizations.symmetry() ? open.lastSlotOfKind(kind) : -1;
-    return isAbsentOrDone(configuration, kind, previousSlot)
+    return isAbsentOrLinearized(configuration, kind, previousSlot)
         && hasUnusedCrashed(configuration, kind);
   }
 

@@ -26,7 +26,8 @@ import minos.history.Values;
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record DistinctValueCalls(
     Calls calls, int[] valueByCall, int[] putByValue, BitSet putCalls) {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_VALUE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_PUT = SpecializedAlgorithm.NO_CALL;
 
   /**
    * Collects the calls; empty if a value is put twice, or a call is neither a put nor a take.
@@ -44,19 +45,19 @@ public record DistinctValueCalls(
       String f = calls.f(call);
       boolean isPut = f.equals(putName);
       int columnValueId = isPut ? columns.argument(op) : columns.result(op);
-      boolean isKnown = isPut || !calls.isCrashed(call);
+      boolean isValueKnown = isPut || !calls.isCrashed(call);
       valueByCall[call] =
-          isKnown && columnValueId != Values.NIL ? numbers.intern(columnValueId) : NONE;
+          isValueKnown && columnValueId != Values.NIL ? numbers.intern(columnValueId) : NO_VALUE;
       putCalls.set(call, isPut);
-      boolean isSupported = isPut ? valueByCall[call] != NONE : f.equals(takeName);
+      boolean isSupported = isPut ? valueByCall[call] != NO_VALUE : f.equals(takeName);
       if (!isSupported) {
         return Optional.empty();
       }
     }
     int[] putByValue = new int[numbers.size()];
-    Arrays.fill(putByValue, NONE);
+    Arrays.fill(putByValue, NO_PUT);
     for (int call = putCalls.nextSetBit(0); call >= 0; call = putCalls.nextSetBit(call + 1)) {
-      if (putByValue[valueByCall[call]] != NONE) {
+      if (putByValue[valueByCall[call]] != NO_PUT) {
         return Optional.empty();
       }
       putByValue[valueByCall[call]] = call;
@@ -96,7 +97,7 @@ public record DistinctValueCalls(
         openCount--;
         if (putCalls.get(call)) {
           elementCount++;
-        } else if (valueByCall[call] != NONE) {
+        } else if (valueByCall[call] != NO_VALUE) {
           elementCount--;
         }
         if (openCount == 0 && elementCount == 0) {
@@ -117,7 +118,7 @@ public record DistinctValueCalls(
   public Contradiction takenBeforePut(int take) {
     int put = putByValue[valueByCall[take]];
     Operation taker = calls.operation(take);
-    List<Operation> latePut = put == NONE ? List.of() : List.of(calls.operation(put));
+    List<Operation> latePut = put == NO_PUT ? List.of() : List.of(calls.operation(put));
     return Contradiction.of(
         new Certificate.UnwrittenValue(taker, taker.completion().orElseThrow().value(), latePut),
         take,

@@ -15,7 +15,8 @@ public final class HistoryTooLongException extends IOException {
   }
 
   /**
-   * Creates the exception from an estimate, before memory runs out.
+   * Creates the exception from an estimate, before memory runs out. Advises a heap that is 50%
+   * larger than the estimate.
    *
    * @param neededBytes the estimated heap size of the history
    */

@@ -35,7 +35,7 @@ public final class HistoryPostProcessor {
       InvalidInputHandler problems,
       FieldNames names,
       List<String> notes) {
-    // The builder changes these columns in place.
+    // The conversions below change these columns in place, through the builder.
     Columns recorded = finishUnconverted(assembler, problems);
     MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
     boolean wasSplit = !assembler.hasKeyField() && IndependentTuples.trySplit(assembler.builder());
@@ -63,11 +63,11 @@ public final class HistoryPostProcessor {
     Set<String> namesReturningTrue =
         IntStream.range(0, columns.size())
             .filter(operation -> columns.isOk(operation) && columns.result(operation) == trueId)
-            .mapToObj(operation -> columns.fAt(columns.f(operation)))
+            .mapToObj(operation -> nameOf(operation, columns))
             .filter(REFUSABLE_OPS::contains)
             .collect(Collectors.toSet());
     for (int operation = 0; operation < columns.size(); operation++) {
-      String f = columns.fAt(columns.f(operation));
+      String f = nameOf(operation, columns);
       boolean returnedFalse = columns.isOk(operation) && columns.result(operation) == falseId;
       boolean mayEchoArgument = columns.argument(operation) == falseId;
       if (returnedFalse
@@ -81,6 +81,10 @@ public final class HistoryPostProcessor {
         warnings.accept(
             "%s %s that is ok and returned false counts as failed (%,d of them)"
                 .formatted(f.matches("[aeiou].*") ? "an" : "a", f, count)));
+  }
+
+  private static String nameOf(int operation, Columns columns) {
+    return columns.fAt(columns.f(operation));
   }
 
   /** Completes a history whose values need no conversion. */

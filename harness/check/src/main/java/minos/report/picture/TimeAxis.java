@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Maps run times to x coordinates. Long gaps can be cut out and drawn as fixed-width axis breaks.
+ * Maps instants of a run, in nanoseconds, to x coordinates. Long gaps can be cut out and drawn as
+ * fixed-width axis breaks.
  *
  * @param segments contiguous, in time order
  */
@@ -16,8 +17,8 @@ public record TimeAxis(List<Segment> segments) {
   /** Gaps above this fraction of the total time are cut out. */
   private static final double CUT_FRACTION_MIN = 0.2;
 
-  /** The margin around very short intervals, capped at a quarter of the threshold for cuts. */
-  private static final long SHORT_MARGIN_NANOS = 5_000_000;
+  /** The least margin around an interval, unless a quarter of the longest uncut gap is less. */
+  private static final long MARGIN_MIN_NANOS = 5_000_000;
 
   private static final double PIXELS_PER_TICK = 110;
 
@@ -46,7 +47,7 @@ public record TimeAxis(List<Segment> segments) {
     List<Interval> shown = merged(intervals, uncutGapMax);
     long shownNanos = shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum();
     long meanLength = shownNanos / shown.size();
-    long marginMin = Math.max(1, Math.min(uncutGapMax / 4, SHORT_MARGIN_NANOS));
+    long marginMin = Math.max(1, Math.min(uncutGapMax / 4, MARGIN_MIN_NANOS));
     long margin = Math.max(meanLength / 6, marginMin);
     List<Interval> padded =
         shown.stream()

@@ -56,7 +56,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     List<String> evidence = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     List<String> skipNotes = new ArrayList<>();
-    FaultExposure exposure = FaultExposure.FULL;
+    FaultExposure exposure = FaultExposure.FULL; // unless the fault is ineffective on some node
     for (Node node : cluster.nodes()) {
       NodeChange change = changes.get(node.name());
       if (change != null) {

@@ -22,7 +22,7 @@ final class ResourceLimitInjector implements SingleNodeFaultInjector {
     if (change instanceof NodeChange.CpuLimit(BigDecimal share)) {
       evidence = node.resources().limitCpu(share.doubleValue());
     } else if (change instanceof NodeChange.MemoryLimit(long bytes)) {
-      node.mayEnd(true); // the kernel kills a process that needs more
+      node.mayEnd(/* mayExit= */ true); // the kernel kills a process that needs more
       evidence = node.resources().limitMemory(bytes);
     } else {
       throw change.unsupportedError();
@@ -38,7 +38,7 @@ final class ResourceLimitInjector implements SingleNodeFaultInjector {
       node.start();
       observations = removeLimits(node);
     }
-    node.mayEnd(false);
+    node.mayEnd(/* mayExit= */ false);
     return observations;
   }
 
@@ -47,7 +47,8 @@ final class ResourceLimitInjector implements SingleNodeFaultInjector {
     List<String> observations =
         new ArrayList<>(
             SingleNodeFaultInjector.prefixWithNode(node, resources.limitCpu(NO_CPU_LIMIT)));
-    if (resources.limitsMemory()) {
+    boolean supportsMemoryLimits = resources.limitsMemory();
+    if (supportsMemoryLimits) {
       observations.addAll(resources.limitMemory(NO_MEMORY_LIMIT).observations());
     }
     return observations;

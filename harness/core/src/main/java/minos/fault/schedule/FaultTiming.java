@@ -22,11 +22,11 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
     // A round of several faults takes about twice as long as one fault.
     boolean combinesFaults =
         pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED;
-    int faultSlots = combinesFaults ? 2 * kinds.size() : kinds.size();
+    int lengthInSingleFaults = combinesFaults ? 2 * kinds.size() : kinds.size();
     Pace pace =
         interval
             .map(each -> Pace.ofInterval(each, runTime))
-            .orElseGet(() -> Pace.fitToRun(runTime, faultSlots));
+            .orElseGet(() -> Pace.fitToRun(runTime, lengthInSingleFaults));
     return pattern.schedule(kinds, roles, pace, interval, seed);
   }
 

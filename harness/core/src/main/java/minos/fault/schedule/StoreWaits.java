@@ -22,28 +22,31 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   private static final long SLOW_RECOVERY_NANOS = 200_000_000;
   private static final long LOAD_UNIT_NANOS_MAX = 400_000_000;
 
-  /** The time unit of {@link RoundStep.RunLoad}: one election time, capped unless it is fixed. */
+  /**
+   * The time unit of {@link RoundStep.RunLoad}: the duration of one election. An estimated duration
+   * is capped; a fixed one is not.
+   */
   long loadUnitNanos() {
     return electionTime.fixedNanos().orElse(Math.min(electionNanos(), LOAD_UNIT_NANOS_MAX));
   }
 
   long deadline(RoundStep.Await await) {
-    long deadline = startNanos + timeout(await);
+    long deadline = startNanos + timeoutNanos(await);
     return await.event() == StoreEvent.Kind.WRITE
         ? Math.max(deadline, view.recoveryDeadline(startNanos))
         : deadline;
   }
 
-  private long timeout(RoundStep.Await await) {
+  private long timeoutNanos(RoundStep.Await await) {
     return switch (await.purpose()) {
       case START -> Math.max(2 * view.failoverNanos(), STARTUP_TIMEOUT_NANOS);
       case MAJORITY -> view.failoverNanos();
       case RECOVERY -> 2 * view.failoverNanos();
-      case TRIGGER, ELECTION -> eventTimeout(await.event());
+      case TRIGGER, ELECTION -> eventTimeoutNanos(await.event());
     };
   }
 
-  private long eventTimeout(StoreEvent.Kind event) {
+  private long eventTimeoutNanos(StoreEvent.Kind event) {
     if (view.roles().nodeCount() == 1) {
       return SINGLE_SERVER_TIMEOUT_NANOS;
     }
@@ -51,13 +54,14 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
     boolean isEventLikely =
         view.hasMajority()
             && (event == StoreEvent.Kind.WRITE || !view.hasSuccessfulWriteSince(startNanos));
-    return Math.min(
-        ELECTIONS_TO_WAIT * (isEventLikely ? electionNanos() : loadUnitNanos()),
-        view.failoverNanos() * 3 / 2);
+    long unitNanos = isEventLikely ? electionNanos() : loadUnitNanos();
+    long failoverWithMarginNanos = view.failoverNanos() * 3 / 2;
+    return Math.min(ELECTIONS_TO_WAIT * unitNanos, failoverWithMarginNanos);
   }
 
   /** Until when to wait for an armed fault, which fires at a later system call of its node. */
   long armedFaultDeadline() {
+    // A fault has no value (what it hit) until it has fired.
     boolean hasUnfiredFault =
         view.activeFaults().stream()
             .anyMatch(fault -> fault.fault().isArmed() && fault.value() == null);
@@ -72,12 +76,13 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
     return startNanos
         + (view.hasSuccessfulWriteSince(startNanos)
             ? catchUpNanos
-            : eventTimeout(StoreEvent.Kind.WRITE));
+            : eventTimeoutNanos(StoreEvent.Kind.WRITE));
   }
 
   /**
-   * Whether a single server was slow to recover. The schedule then leaves it up for as long as the
-   * recovery took. Otherwise the server would mostly be down, with few writes to lose.
+   * Whether the only server of a store, which recovered at the instant {@code nanos}, was slow to
+   * do so. The schedule then leaves it up for as long as the recovery took. Otherwise the server
+   * would mostly be down, with few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY

@@ -39,6 +39,7 @@ public record RolePair(String first, String second) implements FaultTarget {
     return false;
   }
 
+  /** The links to cut. */
   public Grudge grudge(Roles roles) {
     return PartitionShape.separateGroups(
         roles.nodes(role -> role.name().equals(first)),

@@ -13,6 +13,7 @@ import minos.text.CrashReasonFinder;
 /**
  * The output of a crashed server or a sanitizer.
  *
+ * @param signature the reason and the innermost functions, which identify the bug across runs
  * @param text its first lines, for display
  */
 public record ErrorReport(Signature signature, String text) {
@@ -22,14 +23,23 @@ public record ErrorReport(Signature signature, String text) {
   private static final int LINES_MAX = 60;
   private static final int LINE_LENGTH_MAX = 500;
 
+  private static final String GO_RACE_HEADER = "WARNING: (DATA RACE)$";
+
+  /** Matches in {@code ERROR: AddressSanitizer: heap-use-after-free on address ...}. */
+  private static final String SANITIZER_HEADER =
+      "(?:ERROR|WARNING): (\\w+Sanitizer: [A-Za-z -]+?)(?= on | \\(|:|$)";
+
+  /** Matches in {@code log.c:12:5: runtime error: division by zero}. */
+  private static final String UNDEFINED_BEHAVIOR_HEADER =
+      "\\.(?:c|cc|cpp|cxx|h|hh|hpp):\\d+:\\d+: (runtime error: .*)";
+
   /**
    * Matches the first line of a Go race detector or sanitizer report; exactly one of the three
    * groups captures the error kind.
    */
   public static final Pattern SANITIZER_START =
       Pattern.compile(
-          "WARNING: (DATA RACE)$|(?:ERROR|WARNING): (\\w+Sanitizer: [A-Za-z -]+?)(?= on |"
-              + " \\(|:|$)|\\.(?:c|cc|cpp|cxx|h|hh|hpp):\\d+:\\d+: (runtime error: .*)",
+          String.join("|", GO_RACE_HEADER, SANITIZER_HEADER, UNDEFINED_BEHAVIOR_HEADER),
           Pattern.MULTILINE);
 
   /** The last line of such a report. */

@@ -74,6 +74,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     return slot == null ? null : slot.process;
   }
 
+  /** Holds some clients back, so that hanging requests cannot block all of them. */
   ClientReserve reserve() {
     return reserve;
   }
@@ -191,7 +192,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       } catch (RuntimeException e) {
         recorder.throwIfFailed();
         if (operation.answered) {
-          throw e; // It has completed, so the exception cannot become its outcome.
+          throw e; // The operation has completed, so the exception cannot become its outcome.
         }
         if (e instanceof ClientContractViolationException violation) {
           throw recorder.markFailed(violation);
@@ -266,10 +267,10 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
      * Uses one timer per slot, re-armed on expiry: a timer per operation would flood a busy run's
      * queue.
      */
-    private void scheduleTimeoutCheck(long nanos) {
+    private void scheduleTimeoutCheck(long delayNanos) {
       if (!isTimerSet) {
         isTimerSet = true;
-        time.after(nanos, this::checkTimeout);
+        time.after(delayNanos, this::checkTimeout);
       }
     }
 

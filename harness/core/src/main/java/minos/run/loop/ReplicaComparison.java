@@ -1,5 +1,6 @@
 package minos.run.loop;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class ReplicaComparison implements AutoCloseable {
   void startSettling(Generator finalReads) {
     if (plan.background().awaitsConvergence()) {
       convergence =
-          Optional.of(startAgreement(settlingReads(finalReads)).withSettleTime(cluster.takeover()));
+          Optional.of(startAgreement(settlingReads(finalReads)).withSettleTime(failoverTime()));
     }
   }
 
@@ -73,9 +74,11 @@ final class ReplicaComparison implements AutoCloseable {
 
   /** Marks a final read as required to be fresh, if its node had time to catch up. */
   Invocation markIfSettled(Invocation read) {
-    Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
+    Object targetNode = read.extra().getOrDefault(Client.CONTINUE_AT, "");
     boolean hasNodeSettled =
-        convergence.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isPresent();
+        convergence
+            .filter(it -> it.isDone() && it.nodes().contains(targetNode.toString()))
+            .isPresent();
     if (!hasNodeSettled) {
       return read;
     }
@@ -108,12 +111,16 @@ final class ReplicaComparison implements AutoCloseable {
 
   private ReplicaAgreement startAgreement(List<Invocation> requests) {
     return new ReplicaAgreement(
-        requests, runningNodes(), clients, time, plan.timeouts().recovery(cluster.takeover()));
+        requests, runningNodes(), clients, time, plan.timeouts().recovery(failoverTime()));
+  }
+
+  private Duration failoverTime() {
+    return cluster.takeover();
   }
 
   /**
-   * The running nodes that serve clients. A node that is down is no failure here: it may stay down
-   * after damage to its files, for example, and other checks report the nodes that may not.
+   * The running nodes that serve clients. A node that is down is no failure here: some are allowed
+   * to stay down, for example after damage to their files, and other checks report the rest.
    */
   private List<String> runningNodes() {
     return cluster.nodes().stream()
@@ -137,7 +144,10 @@ final class ReplicaComparison implements AutoCloseable {
     return new BackgroundResults.Replicas(agreeingNodes, silentNodes);
   }
 
-  /** A failure to settle gives no verdict here: the final reads expose it. */
+  /**
+   * The verdict of the state comparison. If nodes did not converge before the final reads, those
+   * reads expose it.
+   */
   Optional<Verdict> verdict() {
     return stateComparison.flatMap(ReplicaAgreement::verdict);
   }

@@ -21,9 +21,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int COLUMNS = 320;
   private static final int ROWS = 60;
   private static final int RARE_OUTCOME_COUNT_MAX = 1_000;
-  private static final long EMPTY_CHART_NANOS = 1_000_000;
+  private static final long EMPTY_CHART_LATENCY_NANOS = 1_000_000;
 
-  /** If fail or info is frequent, it is drawn only in cells where its share exceeds this. */
+  /** A frequent outcome other than ok is drawn only in cells where its share exceeds this. */
   private static final double MIN_SHARE_OF_CELL = 0.25;
 
   void draw(MarkupWriter markup) {
@@ -47,12 +47,12 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     for (OperationSpan span : completed) {
       paths
           .computeIfAbsent(span.outcome(), outcome -> new StringBuilder())
-          .append(mark(span.outcome(), axis.x(span.startTime()), scale.y(span.latency())));
+          .append(svgPathOfMark(span.outcome(), axis.x(span.startTime()), scale.y(span.latency())));
     }
     return paths;
   }
 
-  private static String mark(Op.Type outcome, double x, double y) {
+  private static String svgPathOfMark(Op.Type outcome, double x, double y) {
     String moveTo = String.format(Locale.ROOT, "M%.1f %.1f", x, y);
     return switch (outcome) {
       case OK, INVOKE -> moveTo + "h0"; // the round cap of a zero-length line is a dot
@@ -106,9 +106,15 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private record Scale(int minExponent, int maxExponent, double top, double bottom) {
     static Scale of(List<OperationSpan> completed, double top, double bottom) {
       long min =
-          completed.stream().mapToLong(OperationSpan::latency).min().orElse(EMPTY_CHART_NANOS);
+          completed.stream()
+              .mapToLong(OperationSpan::latency)
+              .min()
+              .orElse(EMPTY_CHART_LATENCY_NANOS);
       long max =
-          completed.stream().mapToLong(OperationSpan::latency).max().orElse(EMPTY_CHART_NANOS);
+          completed.stream()
+              .mapToLong(OperationSpan::latency)
+              .max()
+              .orElse(EMPTY_CHART_LATENCY_NANOS);
       int minExponent = (int) Math.floor(Math.log10((double) Math.max(1, min)));
       int maxExponent = (int) Math.ceil(Math.log10((double) Math.max(1, max)));
       return new Scale(minExponent, Math.max(minExponent + 1, maxExponent), top, bottom);

@@ -29,15 +29,15 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
 
   void draw(MarkupWriter markup) {
     double columnNanos = Math.max(1, (axis.to() - axis.from()) / (double) COLUMNS);
-    Map<Op.Type, int[]> counts = counts(columnNanos);
+    Map<Op.Type, int[]> countsByOutcome = countsByOutcome(columnNanos);
     int[] totals = new int[COLUMNS];
-    counts.values().forEach(series -> Arrays.setAll(totals, i -> totals[i] + series[i]));
+    countsByOutcome.values().forEach(series -> Arrays.setAll(totals, i -> totals[i] + series[i]));
     int maxCount = Math.max(1, Arrays.stream(totals).max().orElse(1));
     double maxPerSecond = maxCount * 1e9 / columnNanos;
     drawScale(markup, maxPerSecond);
     double[] stackedHeights = new double[COLUMNS];
     for (Op.Type outcome : STACKING_ORDER) {
-      int[] outcomeCounts = counts.getOrDefault(outcome, new int[COLUMNS]);
+      int[] outcomeCounts = countsByOutcome.getOrDefault(outcome, new int[COLUMNS]);
       StringBuilder path = new StringBuilder();
       for (int i = 0; i < COLUMNS; i++) {
         if (outcomeCounts[i] > 0) {
@@ -54,15 +54,15 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     }
   }
 
-  private Map<Op.Type, int[]> counts(double columnNanos) {
-    Map<Op.Type, int[]> counts = new EnumMap<>(Op.Type.class);
+  private Map<Op.Type, int[]> countsByOutcome(double columnNanos) {
+    Map<Op.Type, int[]> countsByOutcome = new EnumMap<>(Op.Type.class);
     for (OperationSpan span : spans) {
       long endNanos = span.lastKnownTime();
       int column = (int) ((endNanos - axis.from()) / columnNanos);
-      int[] series = counts.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS]);
+      int[] series = countsByOutcome.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS]);
       series[Math.clamp(column, 0, COLUMNS - 1)]++;
     }
-    return counts;
+    return countsByOutcome;
   }
 
   private String columnPath(int column, double baseHeight, double height) {

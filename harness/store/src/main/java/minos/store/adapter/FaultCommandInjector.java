@@ -43,7 +43,10 @@ final class FaultCommandInjector implements CustomFaults {
     this.shell = shell;
   }
 
-  /** Heals the faults left by an aborted run, since their effects may outlive the server. */
+  /**
+   * Heals the faults that are still active if this run aborts, since their effects may outlive the
+   * server.
+   */
   void healRemaining() {
     for (PendingHeal pending : List.copyOf(pendingHeals)) {
       try {
@@ -89,7 +92,7 @@ final class FaultCommandInjector implements CustomFaults {
     List<String> observations = new ArrayList<>();
     if (faultCommand.mayCrashServer()) {
       boolean unused = Polling.until(EXIT_TIMEOUT, () -> node.state().isGone());
-      node.start();
+      node.start(); // does nothing if the server is still running
       node.mayEnd(/* mayExit= */ false);
       observations.add(node.name() + ": " + node.state());
     }

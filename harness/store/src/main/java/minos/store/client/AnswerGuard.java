@@ -15,8 +15,8 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a client, and ends the run if it cannot parse an answer, since that answer may hide a
- * violation. Also keeps long strings out of the history.
+ * Wraps a client, and ends the run if the client cannot parse an answer, since that answer may hide
+ * a violation. Also keeps long strings out of the history.
  */
 public final class AnswerGuard implements Client {
   private static final int STRING_LENGTH_MAX = 1_000;
@@ -81,8 +81,9 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * What to record if a read finds no key: an empty collection or zero. The models of these objects
-   * treat null as an unknown result, so a lost object would go undetected.
+   * What to record if a read finds that its key does not exist: an empty collection or zero. The
+   * models of these objects treat null as an unknown result, so with null, a lost object would go
+   * undetected.
    */
   private static @Nullable Object absentKeyValue(Op op) {
     return switch (op.f() + " " + StoreOperations.objectKind(op)) {
@@ -94,8 +95,9 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * Whether a long string in the result is wrong anyway, since no client has written one; then
-   * shortening it keeps the verdict. Generated ids and free-form results may rightly be long.
+   * Whether long strings in the result can be shortened without changing the verdict. If no client
+   * has written a long string, such a result is wrong either way. Generated ids and free-form
+   * results may rightly be long.
    */
   private boolean mayShorten(Op op) {
     return StoreOperations.resultKind(op).isRequired()

@@ -46,7 +46,7 @@ public record ComposeFile(
 
   private static final String SERVICES = "services";
 
-  /** The line number of the entries that have no line of their own in the source file. */
+  /** The line number reported for entries that are not in the source file. */
   private static final int FIRST_LINE = 1;
 
   /**
@@ -125,7 +125,7 @@ public record ComposeFile(
     }
     YamlFields servicesSection = root.firstSection(SERVICES);
     Map<String, ComposeService> services = new LinkedHashMap<>();
-    Set<Set<String>> networkSets = new HashSet<>();
+    Set<Set<String>> networksOfServices = new HashSet<>();
     for (String name : servicesSection.keys()) {
       ComposeServiceParser parser =
           new ComposeServiceParser(
@@ -135,13 +135,13 @@ public record ComposeFile(
               folder(path),
               variables);
       services.put(name, parser.parse());
-      networkSets.add(parser.networks());
+      networksOfServices.add(parser.networks());
     }
     shareBuiltImages(services);
     boolean hasDisjointNetworks =
-        networkSets.stream()
-            .anyMatch(
-                one -> networkSets.stream().anyMatch(other -> Collections.disjoint(one, other)));
+        networksOfServices.stream()
+            .anyMatch(one ->
+                networksOfServices.stream().anyMatch(other -> Collections.disjoint(one, other)));
     List<String> allIgnored = new ArrayList<>(ignoredFeatures);
     if (hasDisjointNetworks) {
       allIgnored.add("separate networks");

@@ -18,7 +18,7 @@ import minos.store.description.StoreVersion;
  * The images that a run needs: the images of all versions if it upgrades, otherwise each node's
  * initial image.
  *
- * @param defaults the defaults of each image, by image name
+ * @param defaults what each image declares, such as its entry point, by image name
  */
 record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults) {
 

@@ -46,7 +46,7 @@ public final class LeftoverRemover {
   /**
    * A container, volume, network or temporary folder of a killed run.
    *
-   * @param run the name of the run that created it
+   * @param run the name of the run that created it; "build" for every folder
    */
   public record Leftover(Kind kind, String name, String run) {
     @Override

@@ -30,7 +30,7 @@ import minos.time.Time;
 public class ServerCluster implements Cluster {
   private final Servers servers;
   private final StoreAdapter store;
-  private final Map<Capability, String> unavailableFaults = new EnumMap<>(Capability.class);
+  private final Map<Capability, String> reasonByMissingCapability = new EnumMap<>(Capability.class);
 
   /**
    * Waits until the servers are ready; removes them if that fails.
@@ -46,8 +46,8 @@ public class ServerCluster implements Cluster {
       store = adapter.get();
       createdAdapter = Optional.of(store);
       new ClusterReadiness(servers, time, progress).await(store);
-      unavailableFaults.putAll(store.lacks());
-      unavailableFaults.putAll(servers.lacks());
+      reasonByMissingCapability.putAll(store.lacks());
+      reasonByMissingCapability.putAll(servers.lacks());
     } catch (ClusterFailed | RuntimeException e) {
       createdAdapter.ifPresent(StoreAdapter::close);
       servers.remove();
@@ -70,6 +70,7 @@ public class ServerCluster implements Cluster {
     return servers.network();
   }
 
+  /** Describes the servers that exited unexpectedly. */
   @Override
   public List<String> deaths() {
     return servers.deaths();
@@ -140,6 +141,7 @@ public class ServerCluster implements Cluster {
     return store.answersWhoLeads();
   }
 
+  /** How long a failover may take. */
   @Override
   public Duration takeover() {
     return store.takeover();
@@ -152,7 +154,7 @@ public class ServerCluster implements Cluster {
 
   @Override
   public Map<Capability, String> lacks() {
-    return unavailableFaults;
+    return reasonByMissingCapability;
   }
 
   @Override

@@ -72,7 +72,7 @@ public record DataFolderFiles(
         name,
         (files, file) -> {
           files.write(file, position, bytes);
-          return file; // unused
+          return file; // ignored, but an action must return a value
         });
   }
 
@@ -82,7 +82,7 @@ public record DataFolderFiles(
         name,
         (files, file) -> {
           files.truncate(file, size);
-          return file; // unused
+          return file; // ignored, as in write
         });
   }
 

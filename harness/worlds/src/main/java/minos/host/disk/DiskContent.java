@@ -101,8 +101,8 @@ record DiskContent(Map<Path, Checksums> files) {
   }
 
   /**
-   * The number of bytes of this scan that a later scan lacks, or that have reverted to the
-   * baseline, an earlier scan. Other differences do not count, since the server may have
+   * Counts the bytes of this scan that, in the {@code later} scan, are missing or have reverted to
+   * the earlier {@code baseline} scan. Other differences do not count, since the server may have
    * overwritten a block between the scans.
    */
   long lostBytes(DiskContent later, DiskContent baseline) {

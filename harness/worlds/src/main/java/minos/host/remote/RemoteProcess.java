@@ -37,6 +37,7 @@ final class RemoteProcess implements ServerProcess {
     ServerLaunch serverLaunch =
         launchSpec.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
+    // Saves the current size of the output, writes the launch script, and starts the server.
     // The launch script may contain passwords, so only root may read it. The exception is a pod,
     // recognized by its named pipe "starts": there, the server's user must be able to read it.
     host.runOrFail(
@@ -79,6 +80,7 @@ final class RemoteProcess implements ServerProcess {
     return exitCode().equals("0");
   }
 
+  /** The exit code as text; empty if unknown. */
   private String exitCode() {
     return outputOrEmpty("cat " + host.folder() + "/exit");
   }
@@ -104,6 +106,7 @@ final class RemoteProcess implements ServerProcess {
     return reason.isEmpty() ? "none" : reason;
   }
 
+  /** The end of what the server has printed since {@link #start} saved the output's size. */
   private String tailSinceStart(int bytesMax) {
     return outputOrEmpty(
         "tail -c +$(($(cat %1$s/output-offset 2>/dev/null || echo 0) + 1)) %1$s/output 2>/dev/null | tail -c %2$d"

@@ -16,7 +16,10 @@ final class NativeFiles {
     return (file + "\0").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Declared with the arguments of statx(2); {@code base} is the descriptor of a directory. */
+  /**
+   * syscall(2), declared with the arguments that statx(2) takes; {@code base} is the descriptor of
+   * a directory.
+   */
   static native long syscall(
       long number, long base, byte[] name, long flags, long mask, byte[] out);
 

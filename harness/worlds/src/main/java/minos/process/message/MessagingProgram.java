@@ -27,7 +27,7 @@ import minos.time.Time;
 final class MessagingProgram implements RunningProgram, MessageTransport.MessageListener {
   private static final int MAX_EXCERPT_LENGTH = 120;
 
-  /** The limit on undelivered bytes. At the limit, the program blocks. */
+  /** The limit on undelivered bytes. At the limit, Minos stops reading from the program. */
   private static final int MAX_PENDING_BYTES = 16 << 20;
 
   /** The per-message memory overhead. */
@@ -136,7 +136,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         return;
       }
     } catch (IOException e) {
-      // Reported below, with the message.
+      // Not JSON: reported below as a violation.
     }
     freeBytes.release(costBytes);
     boolean usesStdout = launcher.protocol().transport() == MessageProtocol.TransportKind.LINES;

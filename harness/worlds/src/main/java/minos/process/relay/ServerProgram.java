@@ -27,14 +27,18 @@ final class ServerProgram implements RunningProgram {
   private final ServerLocation location;
   private final ProcessTree processTree;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
+
+  /** The ports on which the server listens at its node's own address, not just on 127.0.0.1. */
   private final Set<String> portNamesAtNodeAddress = ConcurrentHashMap.newKeySet();
+
   private volatile List<String> closedPorts = List.of();
 
   /**
    * Starts a server.
    *
    * @param startTimeout how long to wait until it listens
-   * @param onListening runs when the wait ends, even in vain, and before the server counts as ready
+   * @param onListening runs when the wait ends, even if the server does not listen; the server
+   *     counts as ready only afterward
    */
   ServerProgram(
       ServerLocation location,
@@ -103,8 +107,9 @@ final class ServerProgram implements RunningProgram {
   }
 
   /**
-   * Checks that no other process listens on the node's ports. A test connection would not prove a
-   * pause, since the kernel still accepts connections for a paused server.
+   * Checks, after a kill or a pause, that no other process listens on the node's ports. A test
+   * connection would not prove a pause, since the kernel still accepts connections for a paused
+   * server.
    */
   @Override
   public void requireNotServing() throws FaultNotInjected {

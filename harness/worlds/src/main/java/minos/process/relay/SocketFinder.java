@@ -13,7 +13,8 @@ import minos.process.relay.SocketTable.Endpoint;
 /**
  * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read
  * all share the next snapshot, and a lookup that finds nothing does not read again. Otherwise
- * lookups for abandoned connections would pile up, and new connections would time out too.
+ * lookups for abandoned connections would pile up, and delay new connections until those time out,
+ * too.
  */
 final class SocketFinder {
   private final TableReader reader;
@@ -38,12 +39,12 @@ final class SocketFinder {
   }
 
   Optional<Endpoint> find(Predicate<Endpoint> filter) throws IOException {
-    long lastStaleId = snapshotCount.get();
+    long lastIdBeforeLookup = snapshotCount.get();
     lock.lock();
     try {
       for (SocketTable table : List.of(preferredTable, preferredTable.other())) {
         Optional<Endpoint> found =
-            snapshotNewerThan(lastStaleId, table).stream().filter(filter).findFirst();
+            snapshotNewerThan(lastIdBeforeLookup, table).stream().filter(filter).findFirst();
         if (found.isPresent()) {
           preferredTable = table;
           return found;
@@ -59,9 +60,10 @@ final class SocketFinder {
    * Returns a snapshot taken after the lookup started; an older snapshot may list an earlier
    * connection between the same ports.
    */
-  private List<Endpoint> snapshotNewerThan(long lastStaleId, SocketTable table) throws IOException {
+  private List<Endpoint> snapshotNewerThan(long lastIdBeforeLookup, SocketTable table)
+      throws IOException {
     TableSnapshot cached = snapshots.get(table);
-    if (cached == null || cached.id() <= lastStaleId) {
+    if (cached == null || cached.id() <= lastIdBeforeLookup) {
       cached = new TableSnapshot(snapshotCount.incrementAndGet(), reader.read(table));
       snapshots.put(table, cached);
     }

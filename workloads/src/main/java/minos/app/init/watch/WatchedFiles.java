@@ -38,9 +38,9 @@ record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses) {
   }
 
   /**
-   * Writes the {@code files} key, which names the log and the snapshot. Prefers synced files as the
-   * log. A file replaced by a rename is the snapshot if a log was found. Otherwise it counts as the
-   * log, since each write replaces it.
+   * Writes the {@code files} key, which names the log and the snapshot. The log is a file that is
+   * written in place, preferably with fsync. The snapshot is a file that is replaced by a rename.
+   * If there is only a replaced file, it counts as the log, since each write replaces it.
    */
   void describe(DescriptionText text) {
     List<Path> replaced = files(UseKind.REPLACED).toList();
@@ -64,9 +64,7 @@ record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses) {
     }
   }
 
-  /**
-   * An entry such as {@code log: '{data}/wal'} for the first file with the probe's value, if any.
-   */
+  /** An entry such as {@code log: '{data}/wal'} for the first file with the test value, if any. */
   private Stream<String> entry(String kind, Stream<Path> files) {
     return files
         .filter(ServerPaths::containsProbeValue)

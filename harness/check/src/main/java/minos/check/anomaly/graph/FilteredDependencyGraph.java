@@ -13,6 +13,7 @@ import minos.check.anomaly.Isolation;
  * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
  */
 public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean hasSnapshots) {
+  /** Returned instead of a state if there is none. */
   public static final int NONE = -1;
 
   /**
@@ -97,7 +98,8 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
       return target;
     }
     boolean isFromCommit = isCommitState(state);
-    if (edgeKinds == 0) { // Edges from auxiliary nodes lead start to start, commit to commit.
+    boolean isFromAuxiliaryNode = edgeKinds == 0;
+    if (isFromAuxiliaryNode) {
       return isFromCommit ? commitState(target) : startState(target);
     }
     boolean isRw = (edgeKinds & DependencyGraph.RW) != 0;
@@ -138,8 +140,8 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   }
 
   /**
-   * The inverse of {@link #targetState}. Prefers the source's commit state; {@link #NONE} if
-   * neither state fits.
+   * The state of the node {@code source} from which the edge leads to {@code state}: the inverse of
+   * {@link #targetState}. Prefers the commit state; {@link #NONE} if neither state fits.
    */
   int sourceState(int state, int edge, int source) {
     if (!hasSnapshots) {

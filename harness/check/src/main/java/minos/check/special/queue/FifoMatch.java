@@ -15,11 +15,13 @@ import minos.history.Operation;
 
 /**
  * Matches a FIFO queue's crashed dequeues (those of unknown outcome) with the values they may have
- * removed, up to an event, and finds contradictions. See {@link FifoQueueAlgorithm} for the rules.
- * A put is an enqueue, and a take is a dequeue. An event's rank is its position; moment n lies
- * between events n and n + 1.
+ * removed, and finds contradictions. It considers only a prefix of the events. See {@link
+ * FifoQueueAlgorithm} for the rules. A put is an enqueue, and a take is a dequeue. An event's rank
+ * is its position; moment n lies between events n and n + 1. A core is the set of calls that prove
+ * a contradiction.
  *
- * @param unreturnedValues values that no dequeue returned, sorted by enqueue return
+ * @param unreturnedValues values that no dequeue returned, in the order in which their enqueues
+ *     returned
  * @param crashedDequeues the crashed dequeues, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
@@ -29,7 +31,8 @@ record FifoMatch(
     ValueLifetimes lifetimes,
     int[] unreturnedValues,
     int[] crashedDequeues) {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_VALUE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_MOMENT = SpecializedAlgorithm.NO_CALL;
 
   /**
    * Matches the dequeues of unknown outcome with values.
@@ -67,7 +70,7 @@ record FifoMatch(
     int[] presentCounts =
         lifetimes.presentCountsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
     int[] lastEmpty = new int[presentCounts.length];
-    int emptyMoment = NONE;
+    int emptyMoment = NO_MOMENT;
     for (int moment = 0; moment < presentCounts.length; moment++) {
       if (presentCounts[moment] == 0) {
         emptyMoment = moment;
@@ -82,25 +85,25 @@ record FifoMatch(
    * leaves last.
    */
   private Optional<Contradiction> overtaken() {
-    int leavesLast = NONE;
+    int valueLeavingLast = NO_VALUE;
     for (int rank = 0; rank < lifetimes.endMoment(); rank++) {
       int call = calls.callAt(rank);
       if (valueCalls.putCalls().get(call)) {
         int value = valueCalls.valueByCall()[call];
         if (calls.isReturnAt(rank)) {
-          leavesLast = dequeuedLater(leavesLast, value);
-        } else if (leavesLast != NONE
-            && lifetimes.takeEnded(value) < lifetimes.takeBegan(leavesLast)) {
-          return Optional.of(overtakenContradiction(leavesLast, value));
+          valueLeavingLast = dequeuedLater(valueLeavingLast, value);
+        } else if (valueLeavingLast != NO_VALUE
+            && lifetimes.takeEnded(value) < lifetimes.takeBegan(valueLeavingLast)) {
+          return Optional.of(overtakenContradiction(valueLeavingLast, value));
         }
       }
     }
     return Optional.empty();
   }
 
-  /** The value whose dequeue began later; {@code latestSoFar} may be {@link #NONE}. */
+  /** The value whose dequeue began later; {@code latestSoFar} may be {@link #NO_VALUE}. */
   private int dequeuedLater(int latestSoFar, int value) {
-    return latestSoFar == NONE || lifetimes.takeBegan(value) > lifetimes.takeBegan(latestSoFar)
+    return latestSoFar == NO_VALUE || lifetimes.takeBegan(value) > lifetimes.takeBegan(latestSoFar)
         ? value
         : latestSoFar;
   }
@@ -133,8 +136,8 @@ record FifoMatch(
         .toList();
   }
 
-  /** Adds the calls that show how long a value was in the queue, up to an event. */
-  private void addPresenceEvidence(BitSet core, int value, int until) {
+  /** Adds the calls that show how long a value was in the queue before {@code untilRank}. */
+  private void addPresenceEvidence(BitSet core, int value, int untilRank) {
     core.set(lifetimes.putCall(value));
     if (lifetimes.takeEnded(value) != Calls.NEVER) {
       core.set(lifetimes.takeCall(value));
@@ -143,7 +146,7 @@ record FifoMatch(
     // No dequeue returned the value. Add the crashed dequeues that may have taken it,
     // and the older values that would have used them up first.
     for (int i = 0;
-        i < crashedDequeues.length && calls.invoked()[crashedDequeues[i]] < until;
+        i < crashedDequeues.length && calls.invoked()[crashedDequeues[i]] < untilRank;
         i++) {
       core.set(crashedDequeues[i]);
     }
@@ -193,6 +196,6 @@ record FifoMatch(
     int[] presentValues =
         lifetimes.valuesWhere(
             value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyPresent(value));
-    return IntStream.of(presentValues).reduce(NONE, this::dequeuedLater);
+    return IntStream.of(presentValues).reduce(NO_VALUE, this::dequeuedLater);
   }
 }

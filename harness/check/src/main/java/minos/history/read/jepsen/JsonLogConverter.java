@@ -10,6 +10,7 @@ import minos.history.read.json.JsonOpParser;
 
 /** Converts Jepsen's {@code --logging-json} output to the plain log format, line by line. */
 public final class JsonLogConverter extends InputStream {
+  /** A plain log line that looks like an event of the history, but is not a valid one. */
   private static final String MALFORMED_EVENT = "jepsen.util: 0 :damaged";
 
   private final InputStream in;
