@@ -79,8 +79,8 @@ final class AppendToCasConverter {
    * which appends produced a string.
    */
   static Optional<RegisterCalls> convert(
-      OneValue model, List<Optional<Deed>> effectByF, Calls calls) {
-    AppendToCasConverter converter = new AppendToCasConverter(model, effectByF, calls);
+      OneValue model, List<Optional<Deed>> effects, Calls calls) {
+    AppendToCasConverter converter = new AppendToCasConverter(model, effects, calls);
     return converter.tryCollectParts() && converter.trySplitAll()
         ? Optional.of(converter.registerCalls())
         : Optional.empty();
