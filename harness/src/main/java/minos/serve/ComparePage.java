@@ -82,7 +82,7 @@ final class ComparePage {
     return rows;
   }
 
-  /** Statistics, latencies by function, and the longest recovery from each kind of fault. */
+  /** Statistics, latencies by operation name, and the longest recovery from each kind of fault. */
   private static Map<String, String> statisticsRows(Path run) throws IOException {
     JsonNode figures = readJson(run, StoredJsonFormat.FIGURES);
     Map<String, String> rows = new TreeMap<>();
@@ -91,9 +91,9 @@ final class ComparePage {
         addRow(field.getKey(), field.getValue(), rows);
       }
     }
-    for (Map.Entry<String, JsonNode> function : figures.path("latencies").properties()) {
-      for (Map.Entry<String, JsonNode> field : function.getValue().properties()) {
-        addRow(function.getKey() + " " + field.getKey(), field.getValue(), rows);
+    for (Map.Entry<String, JsonNode> operation : figures.path("latencies").properties()) {
+      for (Map.Entry<String, JsonNode> field : operation.getValue().properties()) {
+        addRow(operation.getKey() + " " + field.getKey(), field.getValue(), rows);
       }
     }
     Map<String, Long> slowestRecoveryByFault = new TreeMap<>();

@@ -42,7 +42,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   /**
    * The remaining budget needed to start this case. A case that can be extended gets an optimistic
    * estimate, and risks being cut off. The usual, cautious estimate is based on the slowest recent
-   * run, such as the first one, and could leave much of the budget unused.
+   * run (for example the first run of the suite), and could leave much of the budget unused.
    */
   public Duration timeNeeded(SuiteCase testCase) {
     Duration overhead = forecast.minOverhead(testCase);

@@ -120,7 +120,10 @@ final class PendingCall {
     };
   }
 
-  /** Whether a retry could apply the call twice, as with a leadership transfer without a target. */
+  /**
+   * Whether a retry could apply the call twice. Only a leadership transfer without a target has
+   * that risk.
+   */
   boolean isUnsafeToRetry() {
     return mayHaveChangedState()
         && clientCall instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)

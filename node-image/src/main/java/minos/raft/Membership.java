@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param voters servers whose majority elects leaders and commits entries
  * @param outgoing the old voters while a change is in progress (C-old,new of §6); otherwise empty
- * @param learners non-voting members (dissertation §4.2.1)
+ * @param learners non-voting members (Ongaro's dissertation, §4.2.1)
  * @param members all of the above, with their addresses and incarnations (ids of their disks)
  */
 public record Membership(

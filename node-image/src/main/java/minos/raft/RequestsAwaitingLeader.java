@@ -43,7 +43,7 @@ final class RequestsAwaitingLeader {
   private final Deque<HeldRequest> heldRequests = new ArrayDeque<>();
 
   /** Follower reads for the next ReadIndex request; only one such request is pending at a time. */
-  private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
+  private final Deque<HeldRequest> queuedFollowerReads = new ArrayDeque<>();
 
   private Optional<ReadIndexQuery> pendingQuery = Optional.empty();
   private long heldBytes;
@@ -79,7 +79,7 @@ final class RequestsAwaitingLeader {
   private void queueHoldOrReject(HeldRequest request) {
     if (followsKnownLeader()) {
       if (request.allowsFollower()) {
-        queuedReads.addLast(request);
+        queuedFollowerReads.addLast(request);
       } else {
         reject(request);
       }
@@ -128,9 +128,9 @@ final class RequestsAwaitingLeader {
       ready.addAll(pendingQuery.orElseThrow().reads());
       pendingQuery = Optional.empty();
     }
-    if (!queuedReads.isEmpty() && !followsKnownLeader()) {
-      ready.addAll(queuedReads);
-      queuedReads.clear();
+    if (!queuedFollowerReads.isEmpty() && !followsKnownLeader()) {
+      ready.addAll(queuedFollowerReads);
+      queuedFollowerReads.clear();
     }
     if (!heldRequests.isEmpty() && server.leader().isPresent() && !isTransferring) {
       ready.addAll(heldRequests);
@@ -138,7 +138,7 @@ final class RequestsAwaitingLeader {
       heldBytes = 0;
     }
     ready.forEach(request -> resume(request, replication));
-    if (pendingQuery.isEmpty() && !queuedReads.isEmpty()) {
+    if (pendingQuery.isEmpty() && !queuedFollowerReads.isEmpty()) {
       requestReadIndex();
     }
   }
@@ -161,8 +161,9 @@ final class RequestsAwaitingLeader {
   private void requestReadIndex() {
     NodeId leader = server.leader().orElseThrow();
     lastQueryId++;
-    pendingQuery = Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(queuedReads)));
-    queuedReads.clear();
+    pendingQuery =
+        Optional.of(new ReadIndexQuery(leader, lastQueryId, List.copyOf(queuedFollowerReads)));
+    queuedFollowerReads.clear();
     sendQuery();
   }
 

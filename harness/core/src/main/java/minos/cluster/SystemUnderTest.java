@@ -55,8 +55,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The injection mechanism used in a world, for each capability that has several. Called only if
-   * the system is available.
+   * By what means faults are injected in a world, for each capability that has several mechanisms.
+   * Called only if the system is available.
    */
   default Map<Capability, String> means(World world) {
     return Map.of();
@@ -159,8 +159,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Why the store's guarantees exclude a fault family such as {@code kill}; usually empty. Suites
-   * skip the family, but users can still select it.
+   * Why the store guarantees nothing under a family of faults, such as {@code kill}; usually empty.
+   * Suites skip the family, but users can still select it.
    */
   default Optional<String> promisesNothingUnder(String family) {
     return Optional.empty();

@@ -36,7 +36,7 @@ final class ServerLogCheck {
   private final ServerLogFormat format;
   private final List<FaultRecord> faults;
   private final boolean maySelfRestart;
-  private final Map<Long, NodeLogs.Line> firstClaimByTerm = new HashMap<>();
+  private final Map<Long, NodeLogs.Line> firstLeaderClaimByTerm = new HashMap<>();
   private final Map<String, Commit> lastCommitByNode = new HashMap<>();
 
   /** A commit index, and the line that states it. */
@@ -58,7 +58,8 @@ final class ServerLogCheck {
       Outcome outcome, ServerLogFormat format, NodeLogs logs, List<FaultRecord> faults)
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
-    // A role (the nodes of one program) has its own terms; check the first that serves clients.
+    // Each role (the nodes of one program) counts its own terms, so only one role is checked: the
+    // first that serves clients.
     Predicate<String> isInCheckedRole =
         node ->
             !roles.areNamed()
@@ -114,7 +115,7 @@ final class ServerLogCheck {
       return Optional.empty();
     }
     NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), describedNode(line, fields), line.text());
-    NodeLogs.Line earlierClaim = firstClaimByTerm.putIfAbsent(term.get(), claim);
+    NodeLogs.Line earlierClaim = firstLeaderClaimByTerm.putIfAbsent(term.get(), claim);
     return earlierClaim == null || earlierClaim.node().equals(claim.node())
         ? Optional.empty()
         : Optional.of(
@@ -152,9 +153,9 @@ final class ServerLogCheck {
         .filter(fault -> !fault.fault().family().has(FamilyTrait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
-          Long healed = fault.healedNanos();
+          Long healedNanos = fault.healedNanos();
           return fault.requestedNanos() <= toNanos + TIME_TOLERANCE_NANOS
-              && (healed == null || healed >= fromNanos - TIME_TOLERANCE_NANOS);
+              && (healedNanos == null || healedNanos >= fromNanos - TIME_TOLERANCE_NANOS);
         });
   }
 

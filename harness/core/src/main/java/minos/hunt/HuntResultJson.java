@@ -9,8 +9,8 @@ import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 
 /**
- * Reads and writes the results of a hunt as JSON: for each planted flaw, which detectors caught it
- * and how often.
+ * Reads and writes the results of a hunt (many simulated runs) as JSON: for each flaw, or planted
+ * bug, which detectors caught it and how often.
  */
 public final class HuntResultJson {
 
@@ -38,10 +38,10 @@ public final class HuntResultJson {
     flawResult
         .catchesByDetector()
         .forEach((detector, count) -> detectors.put(detector.label(), count));
-    ObjectNode first = node.putObject("firstBy");
+    ObjectNode firstDetectors = node.putObject("firstBy");
     flawResult
         .firstCatchesByDetector()
-        .forEach((detector, count) -> first.put(detector.label(), count));
+        .forEach((detector, count) -> firstDetectors.put(detector.label(), count));
     flawResult.medianCost().ifPresent(median -> node.set("median", JsonTrees.toTree(median)));
     flawResult
         .firstExample()

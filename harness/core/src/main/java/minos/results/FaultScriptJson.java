@@ -19,7 +19,7 @@ import minos.json.JsonTrees;
 import minos.text.ClosestMatch;
 
 /**
- * Reads and writes the fault scripts in {@code faults.json} and {@code run.json}; ignores other
+ * Reads and writes the fault scripts in {@code faults.json} and {@code run.json}; ignores unknown
  * keys unless they look misspelt.
  */
 final class FaultScriptJson {
@@ -100,8 +100,8 @@ final class FaultScriptJson {
   }
 
   /**
-   * Rejects an unknown key that looks like a misspelling of a missing key. Other unknown keys are
-   * accepted, since scripts may have comments, and newer runs may record more.
+   * Rejects an unknown key that looks like a misspelling of a key that the fault lacks. Other
+   * unknown keys are accepted, since scripts may have comments, and newer runs may record more.
    */
   private static void requireNoMisspelling(String key, JsonNode fault) {
     if (SCRIPT_KEYS.contains(key) || RESULT_KEYS.contains(key)) {

@@ -144,7 +144,7 @@ public record RunResult(
    */
   public record LeaderChange(long nanos, List<String> leaders) {}
 
-  /** A copy with the operations that no server answered after the final reads. */
+  /** A copy with the last error of each operation that kept failing after the final reads. */
   public RunResult withPersistentErrors(Map<String, String> errorsByOperation) {
     return new RunResult(
         operations,

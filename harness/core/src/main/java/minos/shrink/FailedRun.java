@@ -65,8 +65,8 @@ public record FailedRun<R>(
   }
 
   /**
-   * When the run failed: at the contradiction, at a fault that could not be healed, or at the end
-   * of the run.
+   * When the run failed: at its contradiction or other findings. Without those, at the start of the
+   * last unhealed fault; without one, at the end of the run.
    */
   long failedAtNanos() {
     long fallbackNanos =

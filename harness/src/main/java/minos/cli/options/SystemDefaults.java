@@ -69,6 +69,7 @@ final class SystemDefaults {
     if (userOptions.faultTiming().isDense()) {
       defaults = defaults.without(LATENCY, RATE, KEYS);
     }
+    // The system's --set values are meant for its own default workload.
     if (userOptions.has(WORKLOAD)) {
       defaults = defaults.without(SET);
     }

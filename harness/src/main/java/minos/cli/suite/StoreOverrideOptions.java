@@ -58,7 +58,7 @@ final class StoreOverrideOptions {
         overridesSystem || !userOptions.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
     HostsOption.validated(userOptions);
-    // world() may be only implied by --hosts; store it as an explicit --in.
+    // --hosts implies a world even without --in. Store that world as an explicit --in.
     if (userOptions.world().isPresent()) {
       userOptions = userOptions.with(RunOptions.WORLD, userOptions.world().get());
     }
@@ -87,7 +87,10 @@ final class StoreOverrideOptions {
     return new StoreOverride(options, worlds, fixedNodeCount(system));
   }
 
-  /** The node count, if the store fixes it; with roles, that of the first that serves clients. */
+  /**
+   * The node count, if the store fixes it; with roles, the size of the first role that serves
+   * clients.
+   */
   private static Optional<String> fixedNodeCount(SystemUnderTest system) {
     if (system.roles().areNamed()) {
       return system.roles().all().stream()

@@ -65,7 +65,7 @@ public final class RunReportWriter {
    * mentions. {@code minos check} finds the same violation in it.
    */
   public static String jsonLines(Contradiction contradiction, List<OperationSpan> all) {
-    List<Operation> core =
+    List<Operation> contradictingOps =
         contradiction.operations().stream().map(OperationSpan::operation).toList();
     List<Operation> operationsOnKey =
         all.stream()
@@ -73,7 +73,7 @@ public final class RunReportWriter {
             .filter(operation -> Objects.equals(operation.key(), contradiction.key()))
             .toList();
     List<Op> ops = new ArrayList<>();
-    for (Operation operation : MissingWrites.addTo(core, operationsOnKey)) {
+    for (Operation operation : MissingWrites.addTo(contradictingOps, operationsOnKey)) {
       ops.add(operation.invocation());
       operation.completion().ifPresent(ops::add);
     }

@@ -77,7 +77,7 @@ public final class TraceWriter {
   }
 
   /**
-   * Selects the part of a run to trace. Without {@code to}, it is the time around the
+   * Selects the part of a run to trace. If {@code to} is empty, selects the time around the
    * contradiction.
    */
   public static TraceWindow selectWindow(RecordedRun run, long from, OptionalLong to)

@@ -28,7 +28,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
       Set.of(Family.KILL, Family.WIPE, Family.CRASH);
 
   /** Exceptions to {@link #KILLING_FAMILIES}: the server may keep running. */
-  private static final Set<FaultType> SURVIVABLE_TYPES =
+  private static final Set<FaultType> NON_KILLING_TYPES =
       Set.of(BuiltInFaultType.STALL_AT_CALL, BuiltInFaultType.ERROR_AT_CALL);
 
   /** The states that reports show; a node in none of them is a follower. */
@@ -142,11 +142,11 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     long to = Objects.requireNonNullElse(fault.healedNanos(), end);
     String label = fault.fault().label();
     if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
-      long reachable =
+      long reachableCount =
           nodes.stream()
               .filter(peer -> !grudge.cuts(node, peer) && !grudge.cuts(peer, node))
               .count();
-      boolean reachesMajority = 2 * reachable > nodes.size();
+      boolean reachesMajority = 2 * reachableCount > nodes.size();
       if (reachesMajority) {
         return Optional.empty();
       }
@@ -156,7 +156,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     boolean isPause = fault.fault().family() == Family.PAUSE;
     boolean stopsServer =
         (isPause || KILLING_FAMILIES.contains(fault.fault().family()))
-            && !SURVIVABLE_TYPES.contains(fault.fault().type());
+            && !NON_KILLING_TYPES.contains(fault.fault().type());
     if (!stopsServer || !fault.nodes().contains(node)) {
       return Optional.empty();
     }

@@ -57,7 +57,11 @@ public record Kubectl(String context, String namespace) {
         .detached();
   }
 
-  /** Runs a command that must succeed, and returns its output with its warnings. */
+  /**
+   * Runs a command, and returns its output with its warnings.
+   *
+   * @throws FaultNotInjected if the command fails, even if it injects no fault
+   */
   public String run(String input, String... arguments) throws FaultNotInjected {
     CommandResult result = program(arguments).run(COMMAND_TIMEOUT, input);
     if (!result.succeeded()) {

@@ -193,8 +193,8 @@ public final class Pods extends RemoteServers<PodNode> {
   }
 
   /**
-   * The ports on which the server does not listen. Once it listens on all, those that kubectl does
-   * not forward yet.
+   * Returns the ports on which the server does not listen. If there are none, returns the ports
+   * that kubectl does not forward yet.
    */
   @Override
   public List<String> closedPorts(ServerLocation internal, ServerLocation external) {

@@ -93,6 +93,7 @@ public final class FaultyLinks implements Network {
     return drop(Grudge.NONE);
   }
 
+  /** Starts a packet fault, such as loss or delay, which lasts until {@link #calm}. */
   @Override
   public Evidence disturb(Disturbance fault) throws FaultNotInjected {
     ActiveDisturbance next = new ActiveDisturbance(fault, nodes, retransmitDelay.get());

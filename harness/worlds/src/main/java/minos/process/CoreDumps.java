@@ -16,7 +16,10 @@ import minos.host.syscall.CoreLimit;
 final class CoreDumps {
   private static final Path CORE_PATTERN = Path.of("/proc/sys/kernel/core_pattern");
 
-  /** The exit codes after SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
+  /**
+   * The exit codes (128 + the signal) after SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and
+   * SIGSEGV.
+   */
   private static final Set<Integer> DUMPING_EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
 
   private CoreDumps() {}

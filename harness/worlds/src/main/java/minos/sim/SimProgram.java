@@ -2,7 +2,7 @@ package minos.sim;
 
 /**
  * A program that runs in a simulated process. Called by one thread. It must not use static
- * variables, since its memory has to be lost with the process.
+ * variables, since they would survive a simulated crash.
  */
 public interface SimProgram {
   /**

@@ -9,7 +9,11 @@ import minos.cluster.StoredFiles;
 import minos.disk.Disk;
 import minos.disk.FileRole;
 
-/** The files of a simulated node; faults change them both on the disk and in the page cache. */
+/**
+ * The files of a simulated node; faults change them both on the disk and in the page cache.
+ *
+ * @param roles tells from a file's name what it holds, such as the log or a snapshot
+ */
 record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFilesChanged)
     implements StoredFiles {
   private interface FileAction<T> {

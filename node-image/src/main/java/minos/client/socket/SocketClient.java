@@ -54,7 +54,7 @@ public final class SocketClient implements AutoCloseable {
   private final Map<NodeId, ServerConnection> connections = new HashMap<>();
   private final Map<Long, Consumer<CallOutcome>> callbacks = new LinkedHashMap<>();
   private long lastCallId;
-  private long timerDueAt = Long.MAX_VALUE;
+  private long timerDueNanos = Long.MAX_VALUE;
   private boolean closed;
 
   /**
@@ -186,8 +186,8 @@ public final class SocketClient implements AutoCloseable {
    * it again.
    */
   private void setTimer(long deadlineNanos) {
-    if (deadlineNanos < timerDueAt) {
-      timerDueAt = deadlineNanos;
+    if (deadlineNanos < timerDueNanos) {
+      timerDueNanos = deadlineNanos;
       long delay = Math.max(0, deadlineNanos - clock.getAsLong());
       var ignored = TIMER.schedule(this::onTimer, delay, TimeUnit.NANOSECONDS);
     }
@@ -195,7 +195,7 @@ public final class SocketClient implements AutoCloseable {
 
   private void onTimer() {
     step(() -> {
-      timerDueAt = Long.MAX_VALUE;
+      timerDueNanos = Long.MAX_VALUE;
       return new ClientCore.Event.Tick(clock.getAsLong());
     });
   }

@@ -33,7 +33,10 @@ final class SubscriptionSender {
   private final Consumer<Frame> send;
   private final LongSupplier clock;
 
-  /** Kept in a field because the server identifies the watch by this callback instance. */
+  /**
+   * Kept in a field because the server identifies a request for entries (a watch) by this callback
+   * instance.
+   */
   private final Consumer<WatchUpdate> onWatchResult = this::onWatchResult;
 
   private State state = State.NOT_SUBSCRIBED;

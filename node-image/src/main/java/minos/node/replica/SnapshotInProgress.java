@@ -18,8 +18,8 @@ final class SnapshotInProgress {
   private Optional<SnapshotMetadata> metadata = Optional.empty();
 
   /**
-   * The incoming snapshot that last failed; its failure is reported once, however often the leader
-   * retries.
+   * The last entry of the latest snapshot from a leader that could not be stored. That failure is
+   * reported once, however often the leader retries.
    */
   private Optional<EntryId> lastReportedFailure = Optional.empty();
 

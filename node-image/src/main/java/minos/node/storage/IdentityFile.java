@@ -59,6 +59,7 @@ public final class IdentityFile {
     boolean mayBeVersionedBlock =
         file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES;
     if (mayBeVersionedBlock) {
+      // Called only to throw for an intact block of another version.
       Optional<ByteBuffer> ignored =
           VersionedBlock.verifyAndRead(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
     }

@@ -17,7 +17,10 @@ import minos.store.request.StoreCommandFactory;
  * uses the unpacked libraries, since the system's may be missing or incompatible.
  */
 final class UnpackedPrograms {
-  /** The folder of the unpacked packages, as a shell expression relative to the wrapper script. */
+  /**
+   * The folder of the unpacked packages, as a shell expression that starts from the folder of the
+   * wrapper script ($0 without its file name).
+   */
   private static final String ROOT_FROM_SCRIPT = "${0%/*}/../../root/";
 
   private static final int HEADER_BYTES = 1 << 14;
@@ -67,6 +70,7 @@ final class UnpackedPrograms {
         usesLoader
             ? "\"%s\" --library-path \"%s\" ".formatted(ROOT_FROM_SCRIPT + loader, libraryPath)
             : "";
+    // The second line is: exec ["LOADER" --library-path "LIBRARIES"] "PROGRAM" "$@"
     return "#!/bin/sh\nexec %s\"%s\" \"$@\"\n"
         .formatted(loaderCommand, ROOT_FROM_SCRIPT + root.relativize(program));
   }

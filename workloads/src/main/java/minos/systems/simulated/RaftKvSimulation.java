@@ -93,7 +93,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     return monitor.flatMap(InvariantMonitor::firstViolation);
   }
 
-  /** How often the flaw decided differently from the paper; empty without a flaw. */
+  /** How often the flaw made a server deviate from the Raft paper; empty without a flaw. */
   @Override
   public OptionalLong flawDeviations() {
     return deviationCounter.stream().mapToLong(DeviationCounter::deviations).findFirst();

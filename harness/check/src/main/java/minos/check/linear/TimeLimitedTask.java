@@ -28,7 +28,7 @@ final class TimeLimitedTask {
       }
       return finishesWithinPollInterval(task);
     } finally {
-      task.cancel(true);
+      task.cancel(/* mayInterruptIfRunning= */ true);
     }
   }
 

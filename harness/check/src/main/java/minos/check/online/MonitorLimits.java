@@ -8,9 +8,9 @@ import minos.check.search.SearchBudget;
  * Limits for the online check of one object.
  *
  * @param budgetFactory creates a budget that allows the given number of search configurations
- * @param memoryBytes the limit for retained events, and separately for a search
- * @param batchEventsMin how many new events a specialized algorithm waits for; {@link
- *     ObjectMonitor#checkPending} does not wait
+ * @param memoryBytes the retained events may use this much memory, and a search as much again
+ * @param batchEventsMin how many new events must arrive before a specialized algorithm (one for a
+ *     single kind of object) runs again; {@link ObjectMonitor#checkPending} does not wait
  */
 record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int batchEventsMin) {
   SearchBudget searchBudget(long configurations) {

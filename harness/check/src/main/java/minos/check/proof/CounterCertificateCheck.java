@@ -14,7 +14,7 @@ import minos.model.Model;
 /**
  * Verifies certificates (proofs of a violation) about counters that only increase, or only
  * decrease. Returns why a certificate is wrong, or empty. Additions are counted from the
- * certificate's baseline, an earlier read, or else from the initial count.
+ * certificate's baseline (an earlier read) or, if it has none, from the initial count.
  */
 record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 

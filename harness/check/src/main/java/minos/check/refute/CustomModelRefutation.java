@@ -25,8 +25,8 @@ import minos.history.Operation;
  */
 public final class CustomModelRefutation {
   /**
-   * An explanation should list about 20 calls at most. This leaves room for about four earlier
-   * crashed calls (of unknown outcome) that take effect in the window.
+   * An explanation should list about 20 calls at most. A window of this size leaves room for about
+   * four earlier crashed calls (of unknown outcome) that take effect in the window.
    */
   private static final int WINDOW_CALLS = 16;
 
@@ -73,9 +73,9 @@ public final class CustomModelRefutation {
     BitSet listed =
         callsWhere(call ->
             needed.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= windowStart));
-    List<WindowOrderSearch.OrderedCall> longest =
+    List<WindowOrderSearch.OrderedCall> longestLegalOrder =
         search.map(WindowOrderSearch::orderBeforeRefusal).orElse(List.of());
-    longest.stream()
+    longestLegalOrder.stream()
         .map(WindowOrderSearch.OrderedCall::call)
         .filter(needed::get)
         .forEach(listed::set);
@@ -95,7 +95,7 @@ public final class CustomModelRefutation {
             search.flatMap(this::modelRejection),
             /* isConfirmed= */ search.isPresent());
     List<Step> order =
-        longest.stream()
+        longestLegalOrder.stream()
             .filter(it -> listed.get(it.call()))
             .map(it -> new Step(calls.operation(it.call()), transitions.describe(it.state())))
             .toList();

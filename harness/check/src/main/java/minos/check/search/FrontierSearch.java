@@ -118,7 +118,7 @@ final class FrontierSearch {
             new LinearizationSearch.Cut(
                 at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
       }
-      if (best == null) { // A recorded cut refers to states, which must not be evicted.
+      if (best == null) { // Later, eviction could remove the states that best refers to.
         search.evictOldStates();
       }
       int event = calls.events()[at];
@@ -240,7 +240,10 @@ final class FrontierSearch {
     return true;
   }
 
-  /** Expands configurations with the fewest used calls first, since they may dominate others. */
+  /**
+   * Expands configurations with the fewest used calls first, since they may dominate others: allow
+   * all their moves, and so make them redundant.
+   */
   private boolean expandAll() {
     for (int useCount = 0; useCount < queuesByUseCount.size(); useCount++) {
       ArrayDeque<Integer> queue = queuesByUseCount.get(useCount);
@@ -271,6 +274,7 @@ final class FrontierSearch {
     OpenCalls open = moves.openCalls();
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
+      // An eager read needs no move here: it is linearized as soon as it is legal.
       if (!moves.isEagerRead(kind) && moves.isNextAmongIdenticalCalls(current, i)) {
         int state = transitions.step(SearchMoves.state(current), kind);
         if (state != StateTransitions.ILLEGAL) {

@@ -4,8 +4,9 @@ import java.util.List;
 import minos.generate.Seed;
 
 /**
- * The mix of moves in a {@link DenseRound}, in percent. A move isolates some nodes, and then heals
- * the previous move. Deep bugs need streaks of the same move, which uniform choice rarely produces.
+ * The mix of moves in a {@link DenseRound}, a short sequence of overlapping faults, in percent. A
+ * move isolates some nodes, and then heals the previous move. Deep bugs need streaks of the same
+ * move, which uniform choice rarely produces.
  *
  * @param leaderPercent moves that isolate the leader
  * @param partitionPercent moves that use a partition instead of a kill or pause
@@ -35,6 +36,7 @@ record DenseStyle(
   private static final DenseStyle MIXED = new DenseStyle(50, 80, 12, 45, 10, 45, 6);
 
   static DenseStyle draw(Seed seed) {
+    // A style that is listed twice is twice as likely.
     return seed.pick(List.of(LEADER_CHURN, LEADER_CHURN, CRASHES, MIXED, MIXED));
   }
 }

@@ -7,14 +7,14 @@ public enum FinalCheck {
   NONE,
   /** Servers also answer operations other than reads: {@link FinalRequestCheck}. */
   REQUESTS,
-  /** Like {@link #REQUESTS}, and the nodes settle. */
+  /** Like {@link #REQUESTS}, and the nodes also settle into a stable state. */
   REQUESTS_AND_SETTLING,
   /** The cluster recovers, even with a minority down: {@link ClusterRecoveryCheck}. */
   LIVENESS;
 
   /**
    * Whether {@link FinalRequestCheck} runs. Not with {@link #LIVENESS}: that check sends its own
-   * requests, and earlier ones would change its result.
+   * requests, and requests sent before it would change its result.
    */
   boolean includesRequestCheck() {
     return this == REQUESTS || this == REQUESTS_AND_SETTLING;

@@ -15,8 +15,8 @@ import minos.run.RunTimeouts;
 final class LoadLength {
   private static final long BASE_OVERTIME_NANOS = 60_000_000_000L;
 
-  /** The overtime of a slow store has room for this many failovers or restarts. */
-  private static final int OVERTIME_OUTAGES = 15;
+  /** A slow store may exceed its planned load time by this many failovers or restarts. */
+  private static final int OUTAGES_PER_OVERTIME = 15;
 
   /** Shorter runs should be quick, so they are never extended to get more writes. */
   private static final Duration EXTENDABLE_RUN_MIN = Duration.ofSeconds(30);
@@ -38,11 +38,16 @@ final class LoadLength {
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.recorder = recorder;
-    // Allow at least the default: a shorter --recovery is a promise for an idle store only.
+    // Allow at least the default recovery limit: a shorter --recovery applies only to an idle
+    // store, and this one is under load.
     this.stuckLimitNanos =
         Math.max(
-            plan.timeouts().recovery(cluster.takeover()).toNanos(),
-            RunTimeouts.DEFAULT.recovery(cluster.takeover()).toNanos());
+            plan.timeouts().recovery(failoverTime()).toNanos(),
+            RunTimeouts.DEFAULT.recovery(failoverTime()).toNanos());
+  }
+
+  private Duration failoverTime() {
+    return cluster.takeover();
   }
 
   /**
@@ -60,7 +65,7 @@ final class LoadLength {
   boolean isLoadOver() {
     long plannedNanos = plan.loadDuration().toNanos();
     long overtimeNanos = recorder.nanos() - plannedNanos;
-    // Later rounds would wait in vain for a majority that needs the failed server.
+    // Later faults would wait in vain for a majority that needs the failed server.
     if (plan.faults().isDense() && hasCrashedAtRestart()) {
       return true;
     }
@@ -81,11 +86,11 @@ final class LoadLength {
     if (!plan.faults().isDense()) {
       return BASE_OVERTIME_NANOS;
     }
-    // Slow restarts count only while a kind of fault that the run needs to pass is untested.
+    // Slow restarts extend the overtime only while a fault that is required for a pass is untested.
     long restartNanos = nemesis.hasUntestedRequiredFault() ? nemesis.slowestRestartNanos() : 0;
-    long failoverNanos = cluster.takeover().toNanos();
+    long failoverNanos = failoverTime().toNanos();
     long outageNanos = Math.max(failoverNanos, restartNanos);
-    return Math.max(BASE_OVERTIME_NANOS, OVERTIME_OUTAGES * outageNanos);
+    return Math.max(BASE_OVERTIME_NANOS, OUTAGES_PER_OVERTIME * outageNanos);
   }
 
   boolean hasEndedStuck() {

@@ -4,8 +4,8 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the load while a fault begins or ends, so that many operations race on one object. In
- * between, the lower rate lets reads see damage before it is overwritten.
+ * Raises the load while a fault begins or ends, so that many operations race on one object. Between
+ * these surges, the lower rate lets reads see damage before it is overwritten.
  */
 final class LoadSurges {
   /** How long before a fault begins or ends the load rises. */
@@ -17,7 +17,7 @@ final class LoadSurges {
   /** Caps a surge during a slow nemesis action, such as a restart that takes many seconds. */
   private static final long SURGE_NANOS_MAX = 500_000_000;
 
-  private static final int STEADY_FACTOR = 1;
+  private static final int NO_SURGE_FACTOR = 1;
 
   private final OperationStarter load;
   private final int factor;
@@ -41,7 +41,7 @@ final class LoadSurges {
    * before.
    */
   void expectActionIn(long nanos) {
-    if (factor == STEADY_FACTOR) {
+    if (factor == NO_SURGE_FACTOR) {
       return;
     }
     if (startTimer != null) {
@@ -61,7 +61,7 @@ final class LoadSurges {
   }
 
   private void surgeFor(long nanos) {
-    if (factor == STEADY_FACTOR) {
+    if (factor == NO_SURGE_FACTOR) {
       return;
     }
     if (endTimer == null) {
@@ -74,6 +74,6 @@ final class LoadSurges {
 
   private void endSurge() {
     endTimer = null;
-    load.surge(STEADY_FACTOR);
+    load.surge(NO_SURGE_FACTOR);
   }
 }

@@ -19,7 +19,10 @@ final class RunEventDispatcher {
   private final HistoryRecorder recorder;
   private final LeaderRecorder leaders;
   private final Optional<ClientRouter> router;
+
+  /** Makes clients reread, after an election, the objects that were written around faults. */
   private final Optional<Rereads> rereads;
+
   private final SituationCounter situations;
   private final SteadyLeaderTracker steadyLeader;
   private final boolean reactsToStore;
@@ -99,7 +102,10 @@ final class RunEventDispatcher {
     }
   }
 
-  /** How often the run reached each cluster state that takes several faults in a certain order. */
+  /**
+   * How often the run reached each situation: a state of the cluster that arises only from several
+   * faults in a certain order.
+   */
   Map<Situation, Integer> situations() {
     return situations.counts();
   }

@@ -26,7 +26,7 @@ import minos.trace.TracedNodeEvent;
  * The part of a trace that is drawn, limited to a few screens. It has the contradiction's clients,
  * and the messages closest in time to the contradiction's operations.
  *
- * @param clients the processes that have a lane, sorted
+ * @param clients the processes that have a lane (their own line in the diagram), sorted
  * @param nodes the nodes that have a lane
  * @param messages ordered by send time
  * @param operations the operations of these clients
@@ -211,6 +211,7 @@ record TraceExcerpt(
 
   private static List<Message> collectMessages(
       RunTrace trace, TraceFocus focus, Set<Integer> clients) {
+    // These maps are keyed by message(), the id of a message.
     Map<Long, Traced.Sent> sent = new LinkedHashMap<>();
     Map<Long, List<Long>> received = new HashMap<>();
     Map<Long, Traced.Dropped> dropped = new HashMap<>();

@@ -128,7 +128,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
       throws ClientProgramProtocol.Malformed {
     Request request = unanswered.get(result.id());
     if (request == null) {
-      // The request already has its result. That is an error only for the latest request.
+      // This is a second answer: an error for the latest request, but ignored for older ones.
       if (result.id() == lastRequestId) {
         throw new ClientProgramProtocol.Malformed(
             "answered request %d twice".formatted(result.id()));

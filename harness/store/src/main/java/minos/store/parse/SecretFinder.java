@@ -31,7 +31,7 @@ final class SecretFinder {
   /** A word of a command or URL, or a quoted string. */
   private static final String VALUE = "(?:\"([^\"\\n]+)\"|'([^'\\n]+)'|([^\\s\"'&;,}\\]]+))";
 
-  /** The key to pass for text that has none, such as a list element or a comment. */
+  /** Passed as the YAML key of text that is under no key, such as a list element or a comment. */
   private static final String NO_KEY = "";
 
   private static final Pattern SECRET_KEY =
@@ -57,7 +57,9 @@ final class SecretFinder {
   /** Matches flags such as {@code ALLOW_EMPTY_PASSWORD: yes}, shell variables, and placeholders. */
   private static final Pattern NOT_A_SECRET =
       Pattern.compile(
-          "(?i)\\d{1,3}|true|false|yes|no|on|off|none|null|bearer|basic|[$>|][-{(\\w]*[})]?|.*\\{[a-z][\\w.|-]*(\\}.*)?");
+          "(?i)\\d{1,3}|true|false|yes|no|on|off|none|null|bearer|basic"
+              + "|[$>|][-{(\\w]*[})]?" // $X, ${X}, $(x), and YAML's > and |
+              + "|.*\\{[a-z][\\w.|-]*(\\}.*)?"); // text with a placeholder, such as {env.X}
 
   private final Set<String> secrets = new HashSet<>();
 

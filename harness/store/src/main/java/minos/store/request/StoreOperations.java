@@ -93,7 +93,7 @@ public final class StoreOperations {
     return op.extra().getOrDefault("object", defaultObject).toString();
   }
 
-  /** Whether the operation may take effect once its request is sent. */
+  /** Whether the operation may change the store's state once its request is sent. */
   public static boolean mayChangeState(String name) {
     if (name.equals("txn") || name.equals("send-abort")) {
       return true;

@@ -98,8 +98,8 @@ public interface StoreWorld {
   }
 
   /**
-   * Whether startup waits for a leader, if the store defines a {@code leads} request, which
-   * succeeds only on the leader.
+   * Whether startup waits for a leader. Applies only if the store defines {@code leads}: a request
+   * that succeeds only on the leader.
    */
   default boolean waitsForLeader() {
     return true;

@@ -20,7 +20,7 @@ public final class HostDataFolders {
   /**
    * Maps each data folder's container path to its Docker host path. If the spec lists no data
    * folders, as in a cluster that an earlier run left running, uses all Minos volumes except the
-   * tools volume.
+   * one that holds Minos's own tools.
    */
   public static SequencedMap<String, Path> byContainerPath(Engine engine, ContainerNode node)
       throws FaultNotInjected {

@@ -79,7 +79,8 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
   }
 
   /**
-   * The quoted value in {@code Acquire::http::Proxy "http://proxy:3128";}; empty if there is none.
+   * The proxy of apt: the quoted value in {@code Acquire::http::Proxy "http://proxy:3128";}; empty
+   * if there is none.
    */
   private static String aptProxy() {
     return LocalProgram.of("apt-config", "dump", "Acquire::http::Proxy")

@@ -97,7 +97,10 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
     }
   }
 
-  /** Returns whether a run with partitions looks possible. Tries faults if there is an image. */
+  /**
+   * Returns whether a run with partitions looks possible. If there is an image, tests in a
+   * container which faults work.
+   */
   private boolean checkImagesAndFaults(Engine engine) {
     Optional<String> baseImageId = Images.id(engine, Images.BASE);
     List<String> builtImages = Images.built(engine);

@@ -45,6 +45,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     this.counters = disks.stream().map(DiskWriteCounter::new).toList();
   }
 
+  /** Performs a command: report, full, fail, none (which heals), or "slow MILLIS". */
   @Override
   public Report obey(String command) throws FaultNotInjected {
     return switch (command) {
@@ -80,8 +81,8 @@ public final class LoopDiskSaboteur implements Saboteur {
 
   @Override
   public synchronized Report report() throws FaultNotInjected {
-    boolean canProbe = !slowDisks.isEmpty() && node.state() == Node.State.RUNNING;
-    if (canProbe && slowDisks.getFirst().isProbeWriteSlow()) {
+    boolean canTimeTestWrite = !slowDisks.isEmpty() && node.state() == Node.State.RUNNING;
+    if (canTimeTestWrite && slowDisks.getFirst().isProbeWriteSlow()) {
       slowWriteCount++;
     }
     long delayMillis = slowDisks.isEmpty() ? 0 : slowDisks.getFirst().delayMillis();
@@ -181,6 +182,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     }
   }
 
+  /** These faults can be set while the node's process is down. */
   @Override
   public boolean hearsWhileGone() {
     return true;
@@ -208,7 +210,7 @@ public final class LoopDiskSaboteur implements Saboteur {
       for (LoopDisk disk : disks) {
         disk.withTemporaryMount(folder -> {
           disk.removeFiller();
-          return folder; // unused
+          return folder; // withTemporaryMount needs a result
         });
       }
       return;

@@ -6,7 +6,10 @@ import java.util.Map;
 import minos.cluster.Grudge;
 import minos.host.net.PartitionScripts.Counter;
 
-/** Compares packet counters with the intended partition, for each direction of each link. Pure. */
+/**
+ * Compares packet counters with the intended partition, for each direction of each link. Performs
+ * no I/O.
+ */
 record PartitionVerifier(List<Direction> directions) {
   static final PartitionVerifier NONE = new PartitionVerifier(List.of());
 
@@ -41,7 +44,8 @@ record PartitionVerifier(List<Direction> directions) {
           String address = addresses.getOrDefault(source, "");
           Map<String, Counter> countersAtTarget = counters.getOrDefault(target, Map.of());
           Counter counter =
-              countersAtTarget.getOrDefault(address, new Counter(0, /* isDropping= */ false));
+              countersAtTarget.getOrDefault(
+                  address, new Counter(/* packets= */ 0, /* isDropping= */ false));
           directions.add(
               new Direction(
                   source, target, counter.packets(), counter.isDropping(), counter.rejected()));

@@ -89,7 +89,7 @@ record CallFilter(
           flagsArgument, new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
     }
     if (!watchesAllWrites && FILE_OR_SOCKET_WRITES.contains(call)) {
-      // Also watch descriptors 0 to 2, because a shell redirects files onto them.
+      // Besides the high descriptors, watch 0 to 2, because a shell redirects files onto them.
       return notifyIfAny(
           call.targetArgument,
           new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),

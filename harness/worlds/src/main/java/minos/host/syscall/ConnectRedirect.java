@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** Redirects a server's TCP {@code connect} to another port. */
+/** Redirects a server's intercepted {@code connect} system call to another TCP port. */
 final class ConnectRedirect {
   private static final long PIDFD_OPEN = 434;
   private static final long PIDFD_GETFD = 438;
@@ -82,7 +82,8 @@ final class ConnectRedirect {
     // The line "Tgid: 1234" has the pid of the calling thread's process.
     long pid = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
     int pidfd = (int) Libc.syscall(PIDFD_OPEN, pid, 0, 0);
-    int socket = (int) Libc.syscall(PIDFD_GETFD, pidfd, call.argument(0), 0);
+    long socketInCaller = call.argument(0);
+    int socket = (int) Libc.syscall(PIDFD_GETFD, pidfd, socketInCaller, 0);
     int ignored = Libc.close(pidfd);
     if (socket < 0) {
       throw new IOException("pidfd_getfd is not allowed");

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /** A file range covered by an {@code msync}. */
 record MappedRange(Path file, long from, long to) {
   /**
-   * Matches a line of /proc/PID/maps: {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234
-   * /data/index}.
+   * Matches a shared mapping (permission {@code s}) in /proc/PID/maps: {@code 7f3a1000-7f3a2000
+   * rw-s 00000000 fe:00 1234 /data/index}.
    */
   private static final Pattern SHARED_MAPPING =
       Pattern.compile("(?m)^(?<start>\\w+)-(?<end>\\w+) ...s (?<offset>\\w+) [^/\\n]*(?<file>/.*)");
@@ -27,6 +27,7 @@ record MappedRange(Path file, long from, long to) {
     Matcher mapping =
         SHARED_MAPPING.matcher(
             new String(Files.readAllBytes(call.procFile("maps")), StandardCharsets.UTF_8));
+    // The call is msync(address, length, flags).
     long syncStart = call.argument(0);
     long syncEnd = syncStart + call.argument(1);
     while (mapping.find()) {

@@ -44,7 +44,7 @@ public final class ProcessSupervisor extends Supervisor {
   private boolean interceptsAllWrites;
 
   /** Whether to intercept every write after the server's next start. */
-  private boolean needsAllWritesAtNextStart;
+  private boolean interceptsAllWritesAtNextStart;
 
   private volatile boolean hasRefusedAsynchronousIo;
   private boolean expectsPowerLoss;
@@ -80,7 +80,8 @@ public final class ProcessSupervisor extends Supervisor {
    * @param failsSync whether the next sync fails
    */
   record DiskRule(long syncDelayMillis, boolean isFull, boolean failsSync) {
-    static final DiskRule HEALTHY = new DiskRule(0, /* isFull= */ false, /* failsSync= */ false);
+    static final DiskRule HEALTHY =
+        new DiskRule(/* syncDelayMillis= */ 0, /* isFull= */ false, /* failsSync= */ false);
 
     /** Every sync blocks until the power loss. */
     static final DiskRule STALLED =
@@ -104,7 +105,7 @@ public final class ProcessSupervisor extends Supervisor {
                 dataFolder, workFolder, options.powerLoss(), options.isDiagnosticLog()),
             options.isDiagnosticLog(),
             statistics);
-    this.needsAllWritesAtNextStart =
+    this.interceptsAllWritesAtNextStart =
         !HighDescriptors.ARE_SUPPORTED || options.calls() == WatchedCalls.ALL_WRITES;
   }
 
@@ -126,8 +127,8 @@ public final class ProcessSupervisor extends Supervisor {
     // If Minos has seen no writes so far, the server may be writing through low, duplicated
     // descriptors.
     boolean isRestart = listener().isPresent();
-    needsAllWritesAtNextStart |= isRestart && writtenBytes() == 0;
-    interceptsAllWrites = needsAllWritesAtNextStart;
+    interceptsAllWritesAtNextStart |= isRestart && writtenBytes() == 0;
+    interceptsAllWrites = interceptsAllWritesAtNextStart;
     listenAt(socket);
     byte[] filter =
         new CallFilter(options::watches, interceptsAllWrites, /* watchesAllOpens= */ false)
@@ -157,6 +158,7 @@ public final class ProcessSupervisor extends Supervisor {
             fileCall.isPresent()
                 ? () -> applyDiskRule(call, fileCall.orElseThrow())
                 : () -> passNonDataCall(call);
+        // A trap, which waits for a certain system call to inject a fault, may hold the answer.
         answerUnlessTrapped(call, fileCall, answer);
       }
     } catch (IOException | RuntimeException e) {
@@ -240,8 +242,9 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   private static boolean copiesToStandardDescriptor(CallListener.Call call) {
+    int newDescriptorArgument = 1;
     return (call.syscall == SystemCall.DUP2 || call.syscall == SystemCall.DUP3)
-        && (int) call.argument(1) <= STANDARD_ERROR;
+        && (int) call.argument(newDescriptorArgument) <= STANDARD_ERROR;
   }
 
   private void openWithHighDescriptor(CallListener.Call call, FileCall openCall)
@@ -250,7 +253,7 @@ public final class ProcessSupervisor extends Supervisor {
     if (HighDescriptors.canOpenFor(call)) {
       gotHighDescriptor = HighDescriptors.openFor(call, openCall);
     } else {
-      needsAllWritesAtNextStart = true;
+      interceptsAllWritesAtNextStart = true;
       call.proceed();
     }
     if (!gotHighDescriptor && openCall.hasOpenFlag(FileCall.O_DSYNC) && canSucceed(openCall)) {
@@ -269,7 +272,7 @@ public final class ProcessSupervisor extends Supervisor {
   private void onLowDsyncDescriptor() {
     if (!interceptsAllWrites) {
       watchedData.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
-      needsAllWritesAtNextStart = true;
+      interceptsAllWritesAtNextStart = true;
     }
   }
 
@@ -311,7 +314,10 @@ public final class ProcessSupervisor extends Supervisor {
     return writtenBytes() > 0 ? writtenBytes() : watchedData.writableBytes();
   }
 
-  /** Disables the {@link RepeatedCalls} cache, which counts writes just after a sync as durable. */
+  /**
+   * Disables the cache of decoded calls ({@link RepeatedCalls}), since with it, writes just after a
+   * sync count as durable.
+   */
   synchronized void expectPowerLoss() {
     flushCallCache();
     expectsPowerLoss = true;

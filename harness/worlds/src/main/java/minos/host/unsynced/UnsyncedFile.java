@@ -19,7 +19,8 @@ import java.util.Set;
 final class UnsyncedFile {
 
   /**
-   * The copy limit for a first write, mmap or truncation. The server is blocked during the copy.
+   * How much of a file Minos copies at most before a first write, mmap or truncation. The server is
+   * blocked during the copy.
    */
   private static final int COPY_BYTES_MAX = 16 << 20;
 
@@ -93,7 +94,7 @@ final class UnsyncedFile {
     sizeBeforeTruncation = OptionalLong.empty();
   }
 
-  /** See {@link DiskPages#rememberPages}. */
+  /** Copies synced pages, and returns the remaining budget; see {@link DiskPages#rememberPages}. */
   long copyPages(Path file, long budget) throws IOException {
     long remaining = pages.rememberPages(file, syncedBytes, budget);
     forgetPagesOfSynchronousWrites();
@@ -153,8 +154,8 @@ final class UnsyncedFile {
   /** Returns an upper bound for a synchronous write's end offset. */
   long beginSynchronousWrite(UnsyncedData.Write write, long from) {
 
-    // Example: two threads each append 10 bytes and both see size 0. One write then ends at offset
-    // 20.
+    // The write may start later than from. If two threads each append 10 bytes to an empty file,
+    // from is 0 for both, but one write ends at offset 20.
     long latestStart = from;
     if (write.sharesPosition()) {
       for (Range other : synchronousWrites.values()) {

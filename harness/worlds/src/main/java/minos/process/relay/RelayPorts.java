@@ -33,7 +33,10 @@ final class RelayPorts implements AutoCloseable {
   private final Handler handler;
   private final List<Link> links = new CopyOnWriteArrayList<>();
   private final Map<Route, RelayPort> redirects = new HashMap<>();
+
+  /** Whether each link listens only while its server does. */
   private volatile boolean mirrorsServers;
+
   private volatile boolean closed;
 
   /** Relays a connection to a port of a server. */
@@ -134,8 +137,8 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /**
-   * Returns the relay port for a redirected connection. Each source node gets its own port, so even
-   * a short-lived connection can be attributed.
+   * Returns the relay port for a redirected connection. Each source node gets its own port, which
+   * identifies the caller even of a short-lived connection.
    */
   synchronized int portForRedirect(String source, ServerLocation server, InetSocketAddress target) {
     if (closed || SocketDiagnostics.isPortClosed(server, target.getPort())) {

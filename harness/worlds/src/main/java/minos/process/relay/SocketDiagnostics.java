@@ -104,6 +104,7 @@ final class SocketDiagnostics {
     InetSocketAddress local = (InetSocketAddress) connection.getLocalSocketAddress();
     InetSocketAddress remote = (InetSocketAddress) connection.getRemoteSocketAddress();
     Optional<ByteBuffer> reply = INSTANCE.get().find(local, remote);
+    // If only a listening socket is found, the connected one no longer exists.
     return reply.isEmpty() || reply.get().get(STATE_OFFSET) == TCP_LISTEN;
   }
 

@@ -104,7 +104,8 @@ public final class DescriptionDraft {
         case HELPER ->
             text.line("    faults: none", "guessed: a helper, which is started but never hit");
         case GATEWAY, SERVER, COORDINATOR ->
-            writePort("    ", group, group.equals(clientFacingGroup));
+            writePort(
+                /* indent= */ "    ", group, /* servesClients= */ group.equals(clientFacingGroup));
       }
     }
     text.line(
@@ -117,13 +118,16 @@ public final class DescriptionDraft {
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** Writes a role's client port. Omits it if it is the default (the service's first port). */
+  /**
+   * Writes a role's client port. Omits it if it is the service's first port, which Minos uses by
+   * default.
+   */
   private void writePort(String indent, ServiceGroup group, boolean servesClients) {
     Optional<String> port = group.clientPort();
-    Optional<String> defaultPort = group.declaredPorts().stream().findFirst();
-    boolean needsNoPort = defaultPort.isEmpty() && !servesClients;
-    boolean usesDefaultPort = defaultPort.isPresent() && port.equals(defaultPort);
-    if (needsNoPort || usesDefaultPort) {
+    Optional<String> firstPort = group.declaredPorts().stream().findFirst();
+    boolean needsNoPort = firstPort.isEmpty() && !servesClients;
+    boolean usesFirstPort = firstPort.isPresent() && port.equals(firstPort);
+    if (needsNoPort || usesFirstPort) {
       return;
     }
     text.line(

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store's observed changes, by revision (a store-wide version number, as in etcd). A change with
- * a null value is a deletion. All operations must observe the same log. Revisions may have gaps,
- * since other clients use the store, too.
+ * a null value is a deletion. A change's observer is the operation that revealed it. All operations
+ * must observe the same log. Revisions may have gaps, since other clients use the store, too.
  */
 final class ChangeLog {
   private final ObjectHistory history;

@@ -125,11 +125,12 @@ record CollectionCalls(
   }
 
   /**
-   * The calls that an online check may forget. Let R be the longest read before an event. Returns
-   * the adds of R's elements, and all reads no longer than R. Later reads extend R, and all other
-   * elements are added after R, so R's result can serve as the initial state.
+   * The calls that an online check may forget. Let R be the read with the longest result among
+   * those that returned before {@code rank}. Returns the adds of R's elements, and all reads no
+   * longer than R. Later reads extend R, and all other elements are added after R, so R's result
+   * can serve as the initial state.
    *
-   * @param rank the event's rank; calls that began before it have returned or never will
+   * @param rank all calls that began before this rank have returned or never will
    */
   Discardable discardable(int rank) {
     int longest = NONE;

@@ -22,9 +22,9 @@ final class CrashedTakeMatcher {
   private final Calls calls;
 
   /** The calls of unknown outcome, in order of invocation. */
-  private final int[] takes;
+  private final int[] crashedTakes;
 
-  /** The values that no known call took, sorted by their {@link #deadlines}. */
+  /** The values that no completed call took, sorted by their {@link #deadlines}. */
   private int[] unreturnedValues;
 
   /**
@@ -43,7 +43,7 @@ final class CrashedTakeMatcher {
   CrashedTakeMatcher(ValueLifetimes lifetimes, Calls calls, int[] takes, int[] deadlines) {
     this.lifetimes = lifetimes;
     this.calls = calls;
-    this.takes = takes;
+    this.crashedTakes = takes;
     this.deadlines = deadlines;
     unreturnedValues = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
   }
@@ -54,7 +54,8 @@ final class CrashedTakeMatcher {
       return false;
     }
     for (int i = 0; i < unreturnedValues.length; i++) {
-      lifetimes.assumeTaken(unreturnedValues[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
+      lifetimes.assumeTaken(
+          unreturnedValues[i], i < crashedTakes.length ? crashedTakes[i] : ValueLifetimes.NONE);
     }
     return true;
   }
@@ -78,7 +79,7 @@ final class CrashedTakeMatcher {
     if (lastTakenValue == ValueLifetimes.NONE) {
       return false;
     }
-    // A deadline before its assumed take began forces the value onto an earlier take.
+    // The new deadline precedes the take that the value has now, so it must get an earlier take.
     deadlines[lastTakenValue] = Math.min(event, lifetimes.takeBegan(lastTakenValue) - 1);
     unreturnedValues = Indices.sorted(unreturnedValues, value -> deadlines[value]);
     return true;
@@ -100,7 +101,8 @@ final class CrashedTakeMatcher {
     for (int i = 0;
         i < unreturnedValues.length && deadlines[unreturnedValues[i]] != Calls.NEVER;
         i++) {
-      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[unreturnedValues[i]]) {
+      if (i >= crashedTakes.length
+          || calls.invoked()[crashedTakes[i]] > deadlines[unreturnedValues[i]]) {
         return i;
       }
     }
@@ -113,7 +115,7 @@ final class CrashedTakeMatcher {
       involvedCalls.set(lifetimes.putCall(unreturnedValues[i]));
       involvedCalls.or(lifetimes.callsWithSameValue(deadlineCall(unreturnedValues[i])));
       if (i < unmatchableIndex) {
-        involvedCalls.set(takes[i]);
+        involvedCalls.set(crashedTakes[i]);
       }
     }
     return Contradiction.noOrder(

@@ -26,7 +26,10 @@ public final class InvalidInputHandler {
   private final Set<String> logEventNames = new HashSet<>();
   private long skippedCount;
 
-  /** Completions before the first invocation. They are errors only if an invocation follows. */
+  /**
+   * Completions before the first invocation. They are errors only if an invocation follows, since a
+   * file may record completions alone.
+   */
   private final List<EarlyCompletion> earlyCompletions = new ArrayList<>();
 
   private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind lostKind) {}

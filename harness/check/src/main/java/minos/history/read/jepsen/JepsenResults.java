@@ -79,15 +79,15 @@ public record JepsenResults(
   }
 
   private static JepsenResults of(Map<?, ?> results) {
-    Object valid = results.get(VALID_KEY);
+    Object verdict = results.get(VALID_KEY);
     List<String> checkers = new ArrayList<>();
-    if (!Boolean.TRUE.equals(valid)) {
-      addCheckers(results, String.valueOf(valid), checkers);
+    if (!Boolean.TRUE.equals(verdict)) {
+      addCheckers(results, String.valueOf(verdict), checkers);
     }
     Set<String> fields = new HashSet<>();
     addFields(results, FIELD_DEPTH, fields);
     return new JepsenResults(
-        validityName(valid),
+        validityName(verdict),
         List.copyOf(checkers),
         workloadValidity(results),
         Set.copyOf(fields),
@@ -103,8 +103,8 @@ public record JepsenResults(
         && Map.of().equals(config.get(new Word("model")));
   }
 
-  private static String validityName(@Nullable Object valid) {
-    if (valid instanceof Boolean isValid) {
+  private static String validityName(@Nullable Object verdict) {
+    if (verdict instanceof Boolean isValid) {
       return isValid ? "valid" : "invalid";
     }
     return "unknown";
@@ -134,13 +134,13 @@ public record JepsenResults(
   }
 
   /** Adds the names of the innermost checkers with this verdict. */
-  private static void addCheckers(Map<?, ?> results, String valid, List<String> checkers) {
+  private static void addCheckers(Map<?, ?> results, String verdict, List<String> checkers) {
     results.forEach((key, value) -> {
       if (key instanceof Word name
           && value instanceof Map<?, ?> nested
-          && valid.equals(String.valueOf(nested.get(VALID_KEY)))) {
+          && verdict.equals(String.valueOf(nested.get(VALID_KEY)))) {
         int before = checkers.size();
-        addCheckers(nested, valid, checkers);
+        addCheckers(nested, verdict, checkers);
         boolean isInnermost = checkers.size() == before;
         if (isInnermost) {
           checkers.add(name.name());

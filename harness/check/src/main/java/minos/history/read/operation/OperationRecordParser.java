@@ -29,8 +29,8 @@ public final class OperationRecordParser {
   private static final Pattern KEY_NOT_FOUND =
       Pattern.compile("(?i)(err)?(no ?(such)? ?key|(key)? ?not ?found)");
 
-  /** The errors of a versioned put that count as results, not as unknown outcomes. */
-  private static final Set<String> VERSIONED_PUT_ERRORS =
+  /** The errors of MIT 6.5840's versioned store that count as results, not as unknown outcomes. */
+  private static final Set<String> VERSIONED_STORE_RESULTS =
       Set.of("", "ErrNoKey", "ErrVersion", "ErrMaybe");
 
   private final FieldNames names;
@@ -74,11 +74,11 @@ public final class OperationRecordParser {
                       ? "their outcome counts as unknown"
                       : "they count as successful"));
     });
-    int unordered = historyBuilder.unorderedTieCount();
-    if (unordered > 0) {
+    int unorderedTieCount = historyBuilder.unorderedTieCount();
+    if (unorderedTieCount > 0) {
       problems.warn(
           "%,d operations start exactly when their client's previous operation ends; they count as concurrent with it because other clients have the same tie; record finer timestamps"
-              .formatted(unordered));
+              .formatted(unorderedTieCount));
     }
     if (errorCount > 0) {
       problems.warn(
@@ -102,7 +102,8 @@ public final class OperationRecordParser {
     Map<String, @Nullable Object> extraFields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Map<String, @Nullable Object> knownFields = splitFields(record, extraFields);
     int process = parseProcess(knownFields.get("process"));
-    Object returnTime = isMissingTime(knownFields.get("return")) ? null : knownFields.get("return");
+    Object returnTime =
+        isAbsentOrNever(knownFields.get("return")) ? null : knownFields.get("return");
     if (timeParser.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
       scaleTimes();
     }
@@ -173,7 +174,7 @@ public final class OperationRecordParser {
     extraFields.putAll(output.extraFields());
     boolean isOutcomeKnown =
         isVersionedStore
-            ? VERSIONED_PUT_ERRORS.contains(output.error())
+            ? VERSIONED_STORE_RESULTS.contains(output.error())
             : output.error().isEmpty() || isReadOfMissingKey(f, output.error());
     if (type == Op.Type.OK && !isOutcomeKnown) {
       firstError = errorCount == 0 ? output.error() : firstError;
@@ -245,8 +246,8 @@ public final class OperationRecordParser {
   }
 
   /**
-   * Returns the raw output for a custom model, plus top-level flags such as {@code ok}. A single
-   * field is unwrapped.
+   * Returns the raw output for a custom model, plus top-level flags such as {@code ok}. If that
+   * makes only one field, returns its value alone.
    *
    * @param builtInResult the result for built-in models
    */
@@ -295,7 +296,7 @@ public final class OperationRecordParser {
   }
 
   /** Whether the time is absent, or a huge sentinel for "never returned". */
-  private static boolean isMissingTime(@Nullable Object time) {
+  private static boolean isAbsentOrNever(@Nullable Object time) {
     return time == null
         || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
         || (time instanceof Number number

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operations in porcupine's HTML visualization. The page embeds JSON with each
- * operation's times and description, grouped by history partition.
+ * operation's times and description, grouped by partition: an independently checked part of the
+ * history, usually one key.
  */
 public final class PorcupinePage {
   /** Matches {@code const data =} if a JSON array or object follows. */
