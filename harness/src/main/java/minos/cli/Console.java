@@ -52,7 +52,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
 
   /** Prints an annotation for GitHub Actions: a line that begins with {@code ::}. */
   public void annotate(String annotation) {
-    // The writer is wrapped already; wrap only recovers its type.
+    // The constructor has wrapped out already, so wrap only casts it.
     CiSafeWriter.wrap(out).printCommand(annotation);
   }
 

@@ -27,7 +27,8 @@ public record RequiredCases(double minFraction, List<String> patterns) {
 
   /**
    * Returns messages about required cases that did not run. Ignores unavailable cases, and replays
-   * of earlier findings. A case that a longer run replaced counts as run.
+   * of earlier findings. A case that was dropped in favour of a longer run counts as run; see
+   * {@link LongerRuns}.
    *
    * @param file the suite's file, as the user named it
    */

@@ -41,7 +41,7 @@ public record RunTrace(
     return TracedNodeEvent.extractFrom(events);
   }
 
-  /** The type of a message; if it wraps another in its field "message", the type of that one. */
+  /** The type of a message; if its field "message" holds another, the inner one's type. */
   public static String messageType(Object body) {
     if (!(MessageBodyConverter.convert(body) instanceof Map<?, ?> fields)) {
       return body.getClass().getSimpleName();

@@ -71,7 +71,7 @@ public final class ClientCore {
   private final RaftRules rules;
   private long nowNanos;
 
-  /** Counts the calls in the order in which they began, internal ones included. */
+  /** The position of the latest call among all calls, including those that open a session. */
   private long lastOrdinal;
 
   private Consumer<? super Effect> effects = effect -> {};
@@ -308,12 +308,12 @@ public final class ClientCore {
   private CallOutcome timeoutOutcome(PendingCall overdue) {
     String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
     boolean isRead = overdue.clientCall() instanceof ClientCall.Read;
-    boolean inDoubt = !isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState());
-    return failureOutcome(inDoubt, why);
+    boolean isOutcomeUnknown = !isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState());
+    return failureOutcome(isOutcomeUnknown, why);
   }
 
-  private static CallOutcome failureOutcome(boolean inDoubt, String why) {
-    return inDoubt ? new CallOutcome.Indeterminate(why) : new CallOutcome.Rejected(why);
+  private static CallOutcome failureOutcome(boolean isOutcomeUnknown, String why) {
+    return isOutcomeUnknown ? new CallOutcome.Indeterminate(why) : new CallOutcome.Rejected(why);
   }
 
   private void finish(PendingCall pending, CallOutcome outcome) {

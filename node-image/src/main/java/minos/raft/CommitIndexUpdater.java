@@ -17,7 +17,7 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     }
     long leaderMatchIndex =
         rules.ownMatch(server.unsyncedWrites().durableIndex(), server.log().lastIndex());
-    // The leader is the only voter without a FollowerProgress.
+    // The leader is the only voter without a FollowerProgress, so only it gets leaderMatchIndex.
     long majorityIndex =
         server
             .quorum()

@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 /**
  * An output of {@link RaftCore}: an action for the driver, the code that does the core's I/O.
  * Effects must run in order. Only a {@link Send} may be delayed, until the write that it waits for
- * is durable. A {@code request} is the number that the client's request has in its {@link Event}.
+ * is durable. A component named {@code request} identifies a client's request, by the number from
+ * the {@link Event} that submitted it.
  */
 public sealed interface Effect {
 
@@ -35,8 +36,8 @@ public sealed interface Effect {
   /**
    * Applies a committed entry to the state machine; indexes are consecutive.
    *
-   * @param request the local {@link Event.Proposed} request that created the entry, if any; its
-   *     client gets the reply
+   * @param request present if a client proposed the entry at this server ({@link Event.Proposed});
+   *     that client gets the reply
    */
   record Apply(Entry entry, OptionalLong request) implements Effect {}
 
@@ -105,8 +106,8 @@ public sealed interface Effect {
   record StoreChunk(SnapshotMetadata metadata, SnapshotChunk chunk) implements Effect {}
 
   /**
-   * "Reset state machine using snapshot contents" (figure 13), before any later entry is applied.
-   * Cancels a snapshot that is being taken of the old state.
+   * "Reset state machine using snapshot contents" (Raft paper, figure 13), before any later entry
+   * is applied. Cancels a snapshot that is being taken of the old state.
    */
   record LoadSnapshot(SnapshotMetadata metadata) implements Effect {}
 }

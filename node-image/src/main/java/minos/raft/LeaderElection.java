@@ -6,10 +6,13 @@ import java.util.function.ToIntFunction;
 import minos.raft.CampaignVotes.Phase;
 
 /**
- * Leader election: randomized timeouts (§5.2), the election restriction (§5.4.1), Pre-Vote, and
- * ignoring candidates while a leader is alive (dissertation §9.6, §4.2.3).
+ * Leader election: randomized timeouts (Raft paper, §5.2), the election restriction (§5.4.1),
+ * Pre-Vote, and ignoring candidates while a leader is alive (dissertation §9.6, §4.2.3).
  */
 final class LeaderElection {
+  /** The write number for a message that waits for no disk write. */
+  private static final long NO_WRITE = 0;
+
   private final ServerState server;
   private final RaftRules rules;
   private final SplittableRandom random;
@@ -22,7 +25,7 @@ final class LeaderElection {
   LeaderElection(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    // Includes the name, so that servers with the same seed have different timeouts.
+    // Mix in the name, so that servers with the same seed have different timeouts.
     this.random =
         new SplittableRandom(server.config().seed() * 31 + server.self().name().hashCode());
     this.timeoutMinNanos = server.config().timeouts().electionMin().toNanos();
@@ -107,7 +110,7 @@ final class LeaderElection {
     campaign = Optional.of(preVote);
     restartTimer();
     sendToVoters(
-        new Message.PreVoteRequest(server.term(), server.log().last()), /* afterWrite= */ 0);
+        new Message.PreVoteRequest(server.term(), server.log().last()), /* afterWrite= */ NO_WRITE);
     startElectionIfPreVoteWon(preVote);
   }
 
@@ -144,7 +147,7 @@ final class LeaderElection {
         awaitedVoteWrite());
   }
 
-  /** The number of the disk write that this server's vote waits for; 0 if the vote is durable. */
+  /** The number of the disk write that holds this server's vote; NO_WRITE once it is durable. */
   private long awaitedVoteWrite() {
     return rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite());
   }
@@ -164,7 +167,7 @@ final class LeaderElection {
     }
     Optional<CampaignVotes> election = campaignIn(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
-    boolean isSelfVoteDurable = awaitedVoteWrite() == 0;
+    boolean isSelfVoteDurable = awaitedVoteWrite() == NO_WRITE;
     int selfVotes = isSelfVoteDurable ? 1 : 0;
     return hasEnoughVotes(election.get(), selfVotes);
   }
@@ -224,7 +227,9 @@ final class LeaderElection {
             && rules.isUpToDate(request.lastEntry(), server.log().last());
     server.emit(
         new Effect.Send(
-            candidate, new Message.PreVoteReply(server.term(), granted), /* afterWrite= */ 0));
+            candidate,
+            new Message.PreVoteReply(server.term(), granted),
+            /* afterWrite= */ NO_WRITE));
   }
 
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {
@@ -268,7 +273,7 @@ final class LeaderElection {
     if (rules.restartsTimerAfterVote(granted)) {
       restartTimer();
     }
-    long afterWrite = granted ? awaitedVoteWrite() : 0;
+    long afterWrite = granted ? awaitedVoteWrite() : NO_WRITE;
     server.emit(
         new Effect.Send(candidate, new Message.VoteReply(server.term(), granted), afterWrite));
   }

@@ -11,7 +11,7 @@ final class LogCompaction {
    * While a leader sends a snapshot, the threshold for the next snapshot is multiplied by this
    * factor.
    */
-  private static final int MAX_DELAY_FACTOR = 4;
+  private static final int THRESHOLD_FACTOR_WHILE_SENDING = 4;
 
   private final ServerState server;
   private final RaftRules rules;
@@ -40,7 +40,7 @@ final class LogCompaction {
       appliedBytesAtPendingSnapshot = server.appliedBytes();
       server.emit(new Effect.TakeSnapshot(metadata));
       if (rules.mayCompact(/* snapshotDurable= */ false)) {
-        compactLog(metadata); // only a planted flaw compacts before the snapshot is durable
+        compactLog(metadata); // only a planted bug compacts before the snapshot is durable
       }
     }
   }
@@ -52,7 +52,7 @@ final class LogCompaction {
   private boolean isDue() {
     long thresholdBytes = Math.max(settings.thresholdBytes(), lastSnapshotSizeBytes);
     long newBytes = server.appliedBytes() - appliedBytesAtLastSnapshot;
-    boolean isOverdue = newBytes >= MAX_DELAY_FACTOR * thresholdBytes;
+    boolean isOverdue = newBytes >= THRESHOLD_FACTOR_WHILE_SENDING * thresholdBytes;
     return newBytes >= thresholdBytes && (isOverdue || !isSendingSnapshot());
   }
 

@@ -2,7 +2,7 @@ package minos.raft;
 
 import java.util.List;
 
-/** A message between servers, with the sender's term. Figures are those of the Raft paper. */
+/** A message between servers, with the sender's term. Figure numbers refer to the Raft paper. */
 public sealed interface Message {
   long term();
 

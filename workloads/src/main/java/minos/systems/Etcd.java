@@ -84,6 +84,7 @@ public final class Etcd implements SystemUnderTest {
     return ContainerCluster.unavailable(IMAGE);
   }
 
+  /** The mechanism that injects each kind of fault. */
   @Override
   public Map<Capability, String> means(World world) {
     return LazySystem.SYSTEM.means(world);
@@ -107,7 +108,8 @@ public final class Etcd implements SystemUnderTest {
     String dockerfile = BundledText.read(Etcd.class, DOCKERFILE);
     String fingerprint = dockerfile.replaceAll("\\s+", " ");
     try (Engine engine = Engine.connect()) {
-      if (Images.current(engine, IMAGE, fingerprint).isEmpty()) {
+      boolean needsBuild = Images.current(engine, IMAGE, fingerprint).isEmpty();
+      if (needsBuild) {
         ImagePuller.pullIfMissing(engine, Images.BASE, progress);
         String ignored =
             Images.ensure(

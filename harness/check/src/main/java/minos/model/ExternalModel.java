@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A model whose steps run in an external program. A stray line of its output may be detected only
- * when the program ends, so checkers must call {@link #failure} before giving a verdict.
+ * A model whose steps run in an external program. An unexpected line in the program's output may go
+ * unnoticed until the program ends, so checkers must call {@link #failure} before giving a verdict.
  */
 public interface ExternalModel<S> extends Model<S> {
   /**

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A list with {@code append}, and a {@code read} that returns the whole list. A null read matches
- * any state.
+ * A list with {@code append}, and a {@code read} that returns the whole list. A read that returned
+ * null matches any state.
  */
 public record ListAppend() implements Model<List<Object>> {
 
@@ -29,7 +29,8 @@ public record ListAppend() implements Model<List<Object>> {
   }
 
   private static Optional<List<Object>> read(List<Object> list, Call call) {
-    if (!call.known() || call.result() == null) {
+    boolean isOutcomeKnown = call.known();
+    if (!isOutcomeKnown || call.result() == null) {
       return Optional.of(list);
     }
     if (!(call.result() instanceof List<?> readList)) {

@@ -26,19 +26,20 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object initialVal
 
   @Override
   public Optional<Optional<Object>> step(Optional<Object> state, Call call) {
-    OneValue.Deed kind =
+    OneValue.Deed operationKind =
         KEY_VALUE
             .deed(call.f())
             .orElseThrow(
                 () -> new UnknownOperationException(this, KEY_VALUE.operationNames(), call));
     Optional<Optional<Object>> nextState =
-        kind == OneValue.Deed.READ
+        operationKind == OneValue.Deed.READ
             ? Optional.of(state)
             : KEY_VALUE
                 .step(state, call)
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
-    boolean returnsValue = call.known() && (kind == OneValue.Deed.READ || kind == returning);
-    boolean returnedWrongValue = returnsValue && !emptyStringAsNil(call.result()).equals(state);
+    boolean returnsOldValue =
+        call.known() && (operationKind == OneValue.Deed.READ || operationKind == returning);
+    boolean returnedWrongValue = returnsOldValue && !emptyStringAsNil(call.result()).equals(state);
     return returnedWrongValue ? Optional.empty() : nextState;
   }
 

@@ -84,8 +84,8 @@ public record CheckerChoice(
   }
 
   /**
-   * Returns the models that fit the history, narrowed to those accepting {@code --initial} if any
-   * do.
+   * Returns the models that fit the history, or only those among them that accept {@code
+   * --initial}, if there are any.
    */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
     List<Model<?>> fittingModels = ModelInference.fittingModels(columns);
@@ -94,7 +94,7 @@ public record CheckerChoice(
     }
     List<Model<?>> acceptingInitial =
         fittingModels.stream()
-            .filter(each -> Models.begins(each, initialValue(each.name())))
+            .filter(each -> acceptsInitialValue(each, initialValue(each.name())))
             .toList();
     List<Model<?>> models = acceptingInitial.isEmpty() ? fittingModels : acceptingInitial;
     return models.stream()
@@ -118,10 +118,14 @@ public record CheckerChoice(
                 new UncheckableHistoryException(
                     ClosestMatch.unknownMessage(
                         "model", assumed.name(), Models.all().stream().map(Model::name).toList())));
-    if (initial != null && !Models.begins(model, assumed.initial())) {
+    if (initial != null && !acceptsInitialValue(model, assumed.initial())) {
       throw new UncheckableHistoryException(wrongInitialMessage(assumed.name()));
     }
     return model;
+  }
+
+  private static boolean acceptsInitialValue(Model<?> model, @Nullable Object value) {
+    return Models.begins(model, value);
   }
 
   public String wrongInitialMessage(String model) {

@@ -26,8 +26,8 @@ final class SanitizerReports {
   private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
   /**
-   * The first report that was cut off, as by a kill. It counts only if no report is complete, since
-   * it would look like a separate bug.
+   * The first report that was cut off, as by a kill. It counts only if no report is complete:
+   * beside a complete one, it would look like a separate bug.
    */
   private Optional<Finding> truncatedFinding = Optional.empty();
 

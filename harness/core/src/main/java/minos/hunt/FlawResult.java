@@ -8,7 +8,7 @@ import java.util.Set;
 import minos.run.Test;
 
 /**
- * How often and how fast a hunt caught one planted flaw. A trial is one simulated run.
+ * How often and how fast a hunt caught one flaw (a planted bug). A trial is one simulated run.
  *
  * @param flaw its id, or {@link Hunt#NO_FLAW}
  * @param caught the number of catches: trials in which a detector found a bug
@@ -45,7 +45,7 @@ public record FlawResult(
     return examples.stream().findFirst();
   }
 
-  /** The cost from one catch to the next. */
+  /** The trials and the time spent between one catch and the next. */
   public record Cost(long trials, long virtualNanos, long processorNanos) {
     static final Cost NONE = new Cost(0, 0, 0);
 

@@ -24,7 +24,7 @@ public final class ProcessGroups {
    */
   private static final Pattern SUDO_PATTERN = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
-  /** Tracks the live groups from stdin, and kills the remaining groups at EOF. */
+  /** Reads lines "began ID" and "ended ID"; at EOF, kills the groups that have not ended. */
   private static final String WATCHDOG_SCRIPT =
       """
       trap '' HUP INT TERM

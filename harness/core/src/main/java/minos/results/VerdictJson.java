@@ -65,12 +65,12 @@ public final class VerdictJson {
     ObjectNode root = StoredJsonFormat.VERDICT.newObject();
     failure.ifPresent(it -> root.put(FAILURE, it.label()));
     fillVerdict(root, verdict);
-    fillSecondOpinion(root, verdict);
+    fillKnossosOpinion(root, verdict);
     return root.put("checkMillis", checkNanos / 1_000_000);
   }
 
   /** Adds the verdict of Knossos, if it checked the history, too. */
-  private static void fillSecondOpinion(ObjectNode root, Verdict verdict) {
+  private static void fillKnossosOpinion(ObjectNode root, Verdict verdict) {
     SecondOpinion.findIn(verdict)
         .ifPresent(opinion ->
             root.putObject("secondOpinion")
@@ -87,8 +87,8 @@ public final class VerdictJson {
    * The history that {@code minos check} has checked.
    *
    * @param model the objects' model
-   * @param modelSource how the model was chosen: "asked" (by the user), or inferred from the
-   *     "operations" or the "run"
+   * @param modelSource how the model was chosen: "asked" (by the user), or "operations" or "run"
+   *     (inferred from that source)
    * @param missingEvents events missing because malformed lines were skipped
    * @param jepsen Jepsen's verdict, if stored next to the history
    */
@@ -112,7 +112,7 @@ public final class VerdictJson {
       checkedFile.missingEvents().byLabel().forEach(omitted::put);
     }
     fillVerdict(root, verdict);
-    fillSecondOpinion(root, verdict);
+    fillKnossosOpinion(root, verdict);
     checkedFile
         .jepsen()
         .ifPresent(jepsenResults -> {
@@ -138,7 +138,7 @@ public final class VerdictJson {
   public static String disagreementLine(String file, SecondOpinion opinion) {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", file);
     root.put("error", opinion.disagreementText());
-    fillSecondOpinion(root, opinion.combined());
+    fillKnossosOpinion(root, opinion.combined());
     return root + "\n";
   }
 
@@ -151,7 +151,7 @@ public final class VerdictJson {
   public static Optional<Outcome> readRunOutcome(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.read(read(root), root))
-        .flatMap(outcome -> outcome);
+        .flatMap(optionalOutcome -> optionalOutcome);
   }
 
   /** Reads whether a run was valid; empty without a verdict.json. */

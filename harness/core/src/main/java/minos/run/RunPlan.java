@@ -39,6 +39,7 @@ public record RunPlan(
    * @param forbidsStaleReads whether every stale ballast read is a violation; if false, a read is a
    *     violation only if it is still stale after healing
    * @param awaitsConvergence whether the final reads wait until the nodes agree
+   * @param stateRequest how to ask each replica for its state, to compare them
    */
   public record BackgroundPlan(
       BallastLimits ballast,

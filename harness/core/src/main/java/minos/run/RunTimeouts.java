@@ -27,8 +27,8 @@ public record RunTimeouts(
           /* requiresRecovery= */ false);
 
   /**
-   * Raises the operation limit to twice the client timeout, since a client may have to connect
-   * first.
+   * Raises the operation limit to at least twice the client timeout, since a client may have to
+   * connect first.
    */
   public RunTimeouts withClientTimeout(Duration timeout) {
     return new RunTimeouts(

@@ -33,7 +33,7 @@ final class StreamChecker {
 
   /** Adds an operation; returns the first violation once it is certain. */
   Optional<LinearizabilityViolation> add(Op op) {
-    var unused = mainMonitor.accept(op);
+    var unused = mainMonitor.accept(op); // violation() below also covers earlier operations
     if (emptyStringMonitor.isPresent()) {
       unused = emptyStringMonitor.get().accept(op);
       updateInitialValueAssumption(op);

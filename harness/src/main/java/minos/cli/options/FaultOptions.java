@@ -127,8 +127,8 @@ public final class FaultOptions {
   private static FaultScript readScript(Path file, SystemUnderTest system, int nodes)
       throws BadArguments {
     int firstNode = system.firstNode();
-    // For a system that starts at n0, also accept a script that starts at n1: n0 to n3 for three
-    // nodes. FirstNodeNumber picks the numbering later.
+    // If the system numbers its nodes from n0, a script may still number them from n1. So for three
+    // nodes, accept n0 to n3. FirstNodeNumber picks the numbering later.
     List<String> names = Deployment.nodeNames(firstNode, nodes + 1 - firstNode);
     try {
       return FaultsJson.read(file, names);

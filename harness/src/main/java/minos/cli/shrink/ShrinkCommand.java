@@ -109,7 +109,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     return failed.orElse(named);
   }
 
-  /** A simulated run with a valid history may still violate an invariant inside the nodes. */
+  /** Never true for a simulated run with a history: its nodes may have violated an invariant. */
   private static boolean isCertainlyValid(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());

@@ -35,8 +35,8 @@ final class SuitePrinter {
   }
 
   /**
-   * Prints a case's result. Omits skipped and quarantined cases, and the hundreds of simulated
-   * passes.
+   * Prints a case's result. Omits skipped and quarantined cases, and passed simulated cases, of
+   * which there are hundreds.
    */
   void printResult(CaseReport report) {
     boolean quiet =
@@ -60,7 +60,10 @@ final class SuitePrinter {
     console.say("%-11s %s: %s".formatted("again", name(testCase), Paint.harmless(failed.reason())));
   }
 
-  /** Outside a terminal, prints only if some cases have ended without a line of their own. */
+  /**
+   * Prints a progress line if one is due. Outside a terminal, does so only if some cases have ended
+   * without a line of their own.
+   */
   void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
     long ranCount = done.stream().filter(each -> !each.status().isSkipped()).count();
     boolean hasUnreportedCases = ranCount > reportedCaseCount;

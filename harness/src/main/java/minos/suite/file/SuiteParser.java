@@ -20,7 +20,7 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
-/** Parses a suite file. Leaves validating option values to {@code minos run}. */
+/** Parses a suite file. The values of options are validated later, by {@code minos run}. */
 public record SuiteParser(Options options, FileReader includeReader) {
   private static final String INCLUDES_KEY = "also";
   private static final String MUST_RUN = "must-run";
@@ -102,7 +102,8 @@ public record SuiteParser(Options options, FileReader includeReader) {
   }
 
   private static int retries(YamlFields root) {
-    return root.stringMatching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
+    String zeroToTen = "0{0,2}\\d|0?10"; // allows leading zeros, up to three digits in all
+    return root.stringMatching("retries", zeroToTen, "expected a number from 0 to 10")
         .map(Integer::parseInt)
         .orElse(DEFAULT_RETRIES);
   }

@@ -47,7 +47,7 @@ public record Symptom(
             && (frames.containsAll(otherFrames) || otherFrames.containsAll(frames)));
   }
 
-  /** Omits Java's package names, which would fill half of a finding's line. */
+  /** Describes the symptom without Java's package names, which would fill half of the line. */
   public String describe() {
     String text = JAVA_PACKAGE.matcher(signature.describe()).replaceAll("");
     return needsFaultsToIdentify ? text : kind.displayName() + ": " + text;

@@ -14,7 +14,7 @@ import minos.suite.SuiteReport;
 
 /**
  * Finds performance regressions against an earlier suite run. Compares medians, for tests with at
- * least three passed runs on each side.
+ * least three passed runs in both suite runs.
  */
 public final class BaselineComparison {
   private static final int RUNS_MIN = 3;
@@ -27,7 +27,10 @@ public final class BaselineComparison {
 
   private BaselineComparison() {}
 
-  /** Returns a message for each regression beyond the tolerance, or if nothing is comparable. */
+  /**
+   * Returns a message for each regression beyond the tolerance, or one message if nothing is
+   * comparable.
+   */
   public static List<String> regressions(
       SuiteReport current, SuiteReport baseline, Tolerance tolerance) {
     Map<String, List<CaseRunResult>> baselineGroups = passedRunsByGroup(baseline);

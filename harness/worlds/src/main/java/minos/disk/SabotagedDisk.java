@@ -26,7 +26,7 @@ public final class SabotagedDisk extends ForwardingDisk {
   private final Consumer<DiskCrashPoint> crash;
   private final LongConsumer sleeper;
 
-  /** The point at which the server will crash, as set by the command {@code crash}. */
+  /** The armed crash point: where the server will crash, as set by the command {@code crash}. */
   private volatile Optional<DiskCrashPoint> armed = Optional.empty();
 
   private volatile long fsyncDelayNanos;
@@ -46,7 +46,7 @@ public final class SabotagedDisk extends ForwardingDisk {
   /**
    * The active faults and cumulative counters.
    *
-   * @param disk {@code real}, {@code volatile} or {@code torn}
+   * @param disk the kind of disk: {@code real}, {@code volatile} or {@code torn}
    * @param armed the crash point at which the server will crash, or empty
    * @param slowed number of slow fsyncs
    * @param failed number of failed operations

@@ -74,8 +74,8 @@ public final class Engine implements AutoCloseable {
 
   /**
    * Connects to the engine named by the user's Testcontainers settings, DOCKER_HOST or the Docker
-   * context, and otherwise tries the default sockets. Fails at once, or after three seconds if an
-   * engine accepts the connection but does not respond.
+   * context, and otherwise tries the default sockets. An address without an engine fails at once;
+   * one that accepts the connection but does not respond fails after three seconds.
    *
    * @throws ClusterFailed if no engine responds; the message lists the tried addresses
    */

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import minos.cluster.FaultNotInjected;
 import minos.time.Polling;
 
-/** Provides the pods of a cluster. */
+/** Provides the pods of a cluster. Failures of kubectl or a pod throw {@link FaultNotInjected}. */
 interface PodSource extends AutoCloseable {
   /** Long enough to pull a large image. */
   Duration START_TIMEOUT = Duration.ofMinutes(5);
@@ -25,7 +25,7 @@ interface PodSource extends AutoCloseable {
 
   Kubectl kubectl();
 
-  /** Provides a new pod for each given node, in the same order. The nodes must have no pod. */
+  /** Provides a new pod for each given node, in the same order. None of them may have a pod yet. */
   List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected;
 
   /** Why pods cannot be deleted safely; empty if they can. */

@@ -26,7 +26,8 @@ import minos.time.Time;
 
 /**
  * Runs a suite as an Indexed Job in a dedicated namespace. Needs no shared volume: Minos uploads
- * the suite's files to each running pod, and downloads the results before the pod exits.
+ * the suite's files to each running pod, and downloads the results before the pod exits. Here,
+ * {@link FaultNotInjected} stands for any failure of kubectl or of a pod.
  */
 public final class SubmittedJob {
   /**
@@ -290,7 +291,7 @@ public final class SubmittedJob {
   }
 
   private static Optional<String> nextLine(InteractiveProcess log) {
-    // Every line has the empty prefix.
+    // With an empty prefix, the very next line is the marker line.
     return log.readUntilLine(/* markerPrefix= */ "", IDLE_TIMEOUT).markerLine();
   }
 

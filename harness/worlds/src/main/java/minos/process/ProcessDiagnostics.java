@@ -72,8 +72,8 @@ final class ProcessDiagnostics {
   }
 
   /**
-   * The crashes so far. Only one core dump is kept. So once a crash has a stack from that dump,
-   * later crashes with the same exit status are omitted.
+   * The crashes so far. Once a crash has a stack from the core dump, later crashes with the same
+   * exit status are omitted, since a node keeps only one dump.
    *
    * @param diagnosis describes the first crash, including the node's protocol violations
    */

@@ -61,7 +61,8 @@ final class ClientRequestHandler {
           case ClientRequest.Propose(long ignored, Command command) ->
               new Event.Proposed(
                   requestNumber, new TimestampedCommand(clock.timeAt(nowNanos), command).encode());
-          case ClientRequest.Read read -> new Event.ReadRequested(requestNumber, read.anywhere());
+          case ClientRequest.Read read ->
+              new Event.ReadRequested(requestNumber, /* allowsFollower= */ read.anywhere());
           case ClientRequest.Administer(long ignored, ClusterAdminRequest adminRequest) ->
               toEvent(requestNumber, adminRequest);
         });

@@ -92,10 +92,10 @@ public final class TryCommand implements Callable<Integer> {
 
     /** Prints each phase of the cluster's start once, although it may be reported repeatedly. */
     @Override
-    public void at(String next, String detail) {
-      if (!next.equals(lastStartupPhase)) {
-        lastStartupPhase = next;
-        console.say("  " + next);
+    public void at(String phase, String detail) {
+      if (!phase.equals(lastStartupPhase)) {
+        lastStartupPhase = phase;
+        console.say("  " + phase);
       }
     }
 

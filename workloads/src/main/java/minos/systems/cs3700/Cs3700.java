@@ -39,8 +39,8 @@ public final class Cs3700 implements ProgramSystemUnderTest {
   }
 
   /**
-   * The default faults never restart a node. The course never restarts one, so most programs keep
-   * all data in memory.
+   * The default faults. None restarts a node, since the course's tests do not, and most programs
+   * therefore keep all data in memory.
    */
   @Override
   public Optional<String> faults() {

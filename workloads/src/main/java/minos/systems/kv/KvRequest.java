@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to the reference store, and a function that interprets the reply.
  *
- * @param mayTakeEffect whether the operation may take effect once this request is sent
+ * @param mayTakeEffect whether the history's operation, which can need several requests, may take
+ *     effect once this one is sent
  */
 record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer> interpreter) {
   /** How a reply is interpreted. */

@@ -24,7 +24,7 @@ final class QueueChecks {
   private final boolean isTotalQueue;
   private final CheckFindings findings;
 
-  /** For each attempted element, whether all its enqueues failed. */
+  /** For each element that a client tried to enqueue, whether all its enqueues failed. */
   private final Map<Object, Boolean> allEnqueuesFailed = new HashMap<>();
 
   /**
@@ -75,7 +75,9 @@ final class QueueChecks {
     return queues.findings;
   }
 
-  /** Like {@link #checkTotalQueue}, but never reports a violation for a correct queue. */
+  /**
+   * Like {@link #checkTotalQueue}, but reports only proven losses, so a correct queue never fails.
+   */
   static CheckFindings checkAtLeastOnce(ObjectHistory history) {
     QueueChecks queues = new QueueChecks(history, /* isTotalQueue= */ true, /* strict= */ false);
     queues.provenLossOnly = true;
@@ -124,7 +126,7 @@ final class QueueChecks {
     if (isTotalQueue) {
       isAllowedByJepsen = allEnqueuesFailed.containsKey(element); // Any attempt counts.
     } else if (history.f(operation).equals("drain")) {
-      isAllowedByJepsen = true;
+      isAllowedByJepsen = true; // Jepsen's queue check ignores drains.
     } else {
       isAllowedByJepsen = tryDecrement(dequeuesJepsenAllows, element);
     }

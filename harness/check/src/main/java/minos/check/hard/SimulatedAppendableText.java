@@ -47,8 +47,8 @@ final class SimulatedAppendableText extends SimulatedObject {
   }
 
   /**
-   * Makes a get miss an append that completed before the get began. With puts, adds a suffix that
-   * was never appended instead.
+   * Makes a get miss an append that completed before the get began. If there are puts, instead adds
+   * a suffix that was never appended.
    */
   @Override
   boolean falsify(OpenOperation op) {

@@ -40,7 +40,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private static final long CONFIGURATIONS_PER_EVENT = 200;
 
   /**
-   * The reduced rate after a segment exceeded its budget, since the next segments may be hard too.
+   * The smaller credit per event after a segment exceeded its budget, since the next segments may
+   * be hard too.
    */
   private static final long CONFIGURATIONS_PER_EVENT_IF_HARD = 25;
 
@@ -147,9 +148,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /**
-   * Checks the events before the first still-open operation. Prefers to cut earlier, where no
-   * operation is open, if the segment still has at least half of those events: such a segment is
-   * easier to check.
+   * Checks the events before the first still-open operation. A segment that ends where no operation
+   * is open is easier to check, so it cuts at the last such point instead, if that covers at least
+   * half of those events.
    */
   private void checkCompletedPrefix() {
     Map<Integer, Integer> openByProcess = new LinkedHashMap<>();
@@ -170,7 +171,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
     int firstOpenIndex =
         openByProcess.isEmpty() ? events.size() : openByProcess.values().iterator().next();
-    int length = 2 * lastQuiescentIndex >= firstOpenIndex ? lastQuiescentIndex : firstOpenIndex;
+    boolean quiescentCutCoversHalf = 2 * lastQuiescentIndex >= firstOpenIndex;
+    int length = quiescentCutCoversHalf ? lastQuiescentIndex : firstOpenIndex;
     if (length > 0) {
       checkAndCut(length);
       sizeAtProvisionalCheck = 0;
@@ -258,7 +260,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
 
   /** Stops checking the object, and discards the segment that was too hard. */
   void giveUp() {
-    String why = "more than %,d operations in a row are hard to check".formatted(events.size() / 2);
+    int operationCount = events.size() / 2;
+    String why = "more than %,d operations in a row are hard to check".formatted(operationCount);
     uncheckedReason = Optional.of(notCheckedMessage(events.getLast().index(), why));
     events = List.of();
   }

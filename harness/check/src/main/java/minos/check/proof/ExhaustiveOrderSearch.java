@@ -10,7 +10,7 @@ import minos.history.Operation;
 import minos.model.Call;
 import minos.model.Model;
 
-/** Tries all orders of a few operations that real time allows (Wing and Gong 1993). */
+/** For a few operations, tries all orders that real time allows (Wing and Gong 1993). */
 final class ExhaustiveOrderSearch<S> {
   private static final int OPERATIONS_MAX = 1_000;
   private static final int PREFIXES_MAX = 3;

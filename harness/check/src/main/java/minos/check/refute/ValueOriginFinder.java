@@ -15,9 +15,8 @@ import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the likely origin of a value that was read before it was written. Candidates are a failed
- * write, a later write, or a write of a value that looks the same, such as "1" for 1, in this
- * order.
+ * Finds the likely origin of a value that was read before it was written. It prefers a failed
+ * write, then a later write, then a write of a value that looks the same, such as "1" for 1.
  */
 public final class ValueOriginFinder {
   private static final Set<String> WRITE_NAMES =
@@ -54,7 +53,7 @@ public final class ValueOriginFinder {
     Operation lateWrite = null;
     Operation similarWrite = null;
     for (int operation : operations.toArray()) {
-      if (!WRITE_NAMES.contains(columns.fAt(columns.f(operation)))) {
+      if (!WRITE_NAMES.contains(nameOf(operation))) {
         continue;
       }
       int writtenValueId = writtenValueId(operation);
@@ -73,9 +72,13 @@ public final class ValueOriginFinder {
     return Optional.ofNullable(lateWrite == null ? similarWrite : lateWrite);
   }
 
+  private String nameOf(int operation) {
+    return columns.fAt(columns.f(operation));
+  }
+
   private int writtenValueId(int operation) {
     int argument = columns.argument(operation);
-    boolean isCas = columns.fAt(columns.f(operation)).equals("cas");
+    boolean isCas = nameOf(operation).equals("cas");
     int casNewValue = isCas ? columns.values().second(argument) : Values.NONE;
     return casNewValue == Values.NONE ? argument : casNewValue;
   }

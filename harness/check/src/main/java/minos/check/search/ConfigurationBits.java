@@ -4,7 +4,8 @@ import java.util.Arrays;
 
 /**
  * Bit sets within a search configuration (see {@link SearchMoves}); each starts at {@code
- * configuration[base]}.
+ * configuration[base]}. {@code bit >> 6} selects the word, and a shift by {@code bit} uses only its
+ * low six bits.
  */
 final class ConfigurationBits {
   private ConfigurationBits() {}

@@ -96,7 +96,7 @@ public final class LinearizationSearch {
 
   /**
    * Searches best-first, then breadth-first if memory runs out. If both give up, returns the
-   * best-first result, which names the likely culprit.
+   * best-first result, which names the call that probably cannot be linearized.
    */
   private static SearchResult bestFirst(
       Calls calls,

@@ -52,9 +52,9 @@ public interface SpecializedAlgorithm {
   boolean observesState();
 
   /**
-   * Returns a contradiction among the events up to a rank; empty if they are linearizable. Calls
-   * that return later may or may not have happened, and calls that begin later did not. Later
-   * events never resolve a contradiction.
+   * Returns a contradiction among the events up to {@code lastRank}; empty if they are
+   * linearizable. Calls that return later may or may not have happened, and calls that begin later
+   * did not. Later events never resolve a contradiction.
    *
    * @param lastRank the rank of the last event
    */
@@ -78,9 +78,10 @@ public interface SpecializedAlgorithm {
   Discardable discardable(int rank);
 
   /**
-   * A linearization up to an event; requires that there is no contradiction.
+   * The calls in a legal order, for a prefix of the events; requires that there is no
+   * contradiction.
    *
-   * @param lastRank the rank of the event
+   * @param lastRank the rank of the last event of the prefix
    */
   int[] order(int lastRank);
 }

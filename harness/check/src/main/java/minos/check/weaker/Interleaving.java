@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * can be appended to this order and undone.
  */
 final class Interleaving<S> {
+  /** Stands for no operation, no process, or no state (after an illegal operation). */
   static final int NONE = -1;
+
   static final int FOREVER = Integer.MAX_VALUE;
 
   private final OperationsByProcess<S> history;
@@ -187,10 +189,12 @@ final class Interleaving<S> {
     history
         .access(operation)
         .ifPresent(access -> {
-          if (access.finds() && history.isOk(operation)) {
+          boolean readsValue = access.finds();
+          if (readsValue && history.isOk(operation)) {
             updateIndex(pendingReaders, operation, access.found(), isPending);
           }
-          if (access.leaves()) {
+          boolean writesValue = access.leaves();
+          if (writesValue) {
             updateIndex(pendingWriters, operation, access.left(), isPending);
           }
         });
@@ -214,8 +218,8 @@ final class Interleaving<S> {
 
   /**
    * Applying the update now makes a pending reader of the current value wait for another write of
-   * that value. Returns how many events late the reader would be; {@link #FOREVER} if no such write
-   * exists.
+   * that value. Returns by how many events that write begins after the reader ends; {@link
+   * #FOREVER} if no such write exists.
    */
   int delayCausedBy(int update) {
     int object = history.object(update);
@@ -223,7 +227,7 @@ final class Interleaving<S> {
       return 0;
     }
     Optional<?> currentValue = (Optional<?>) states.get(currentStates[object]);
-    // The map only widens the type to Optional<Object>.
+    // Optional.map only widens the type to Optional<Object>.
     RegisterValue registerValue = new RegisterValue(object, currentValue.map(value -> value));
     Optional<Integer> reader = firstPending(pendingReaders, registerValue, /* except= */ update);
     if (reader.isEmpty()) {

@@ -20,6 +20,7 @@ public final class ChartFrame {
   /** The height of the row of labels above the strips. */
   private static final int LABEL_ROW_HEIGHT = 12;
 
+  private static final int LABEL_BASELINE = 10;
   private static final int LABEL_PADDING = 3;
   private static final int LABEL_GAP = 6;
 
@@ -34,8 +35,9 @@ public final class ChartFrame {
   private ChartFrame() {}
 
   /**
-   * Assigns each fault a row of thin strips, so that overlapping faults do not merge into one grey
-   * block. Returns an empty list if at most two faults overlap; they get full-height bands.
+   * Assigns each fault the row in which it is drawn as a thin strip, so that overlapping faults do
+   * not merge into one grey block. Returns an empty list if at most two faults overlap at any time;
+   * all faults then get full-height bands.
    */
   public static List<Integer> stripRows(List<? extends Band> faults) {
     List<Long> rowEnds = new ArrayList<>();
@@ -101,7 +103,7 @@ public final class ChartFrame {
         int maxChars = Math.min(charsToEdge, Math.max(NARROW_LABEL_CHARS, charsInBand));
         String label = BarLabel.ofFault(fault.label(), maxChars);
         if (!label.isEmpty()) {
-          markup.textTag("text", label, "x", textLeft, "y", top + 10);
+          markup.textTag("text", label, "x", textLeft, "y", top + LABEL_BASELINE);
           lastLabelEnd = textLeft + label.length() * CHARACTER_WIDTH + LABEL_GAP;
         }
       }
@@ -133,7 +135,8 @@ public final class ChartFrame {
             segment.right() - segment.left(),
             "height",
             bottom - top);
-        markup.textTag("text", "… " + gap, "x", middle, "y", top + 10, "text-anchor", "middle");
+        markup.textTag(
+            "text", "… " + gap, "x", middle, "y", top + LABEL_BASELINE, "text-anchor", "middle");
       }
     }
     markup.close();

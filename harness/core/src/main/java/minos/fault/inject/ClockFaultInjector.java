@@ -19,7 +19,8 @@ final class ClockFaultInjector implements SingleNodeFaultInjector {
 
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
-    return setClock(node, new ClockSetting.Right());
+    ClockSetting correctTime = new ClockSetting.Right();
+    return setClock(node, correctTime);
   }
 
   private static List<String> setClock(Node node, ClockSetting setting) throws FaultNotInjected {

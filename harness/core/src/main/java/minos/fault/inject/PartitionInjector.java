@@ -13,7 +13,7 @@ import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.generate.Seed;
 
-/** Partitions the network and heals it. */
+/** Partitions the network and heals it. As in Jepsen, a grudge is the set of links to cut. */
 record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
 
   /**
@@ -33,7 +33,8 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
-    return applyGrudge(value.grudge().in(type.dropMode()), active);
+    Grudge withDropMode = value.grudge().in(type.dropMode());
+    return applyGrudge(withDropMode, active);
   }
 
   /** The network has only one set of cut links, so healing reapplies the remaining partitions. */

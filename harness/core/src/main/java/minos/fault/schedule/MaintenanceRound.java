@@ -12,9 +12,9 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a round that targets a store's file handling, with system call faults and custom faults
- * such as a compaction. If nodes have different roles, "leader" and "followers" refer to the main
- * role, and "other roles" to the rest.
+ * Draws a random round of faults that targets a store's file handling, with system call faults and
+ * custom faults such as a compaction. If nodes have different roles, "leader" and "followers" refer
+ * to the main role (the one whose leader the run tracks), and "other roles" to the rest.
  */
 final class MaintenanceRound {
   private static final int EVEN_ODDS_PERCENT = 50;
@@ -63,7 +63,11 @@ final class MaintenanceRound {
     return faults.has(isSyscallFault);
   }
 
-  /** Injects several system call faults into one node, and may then make it leader. */
+  /**
+   * Injects several system call faults into one node, and may then make it leader.
+   *
+   * @param succession adds the steps that make a follower the next leader
+   */
   List<RoundStep> drawSyscallFaults(SuccessionRound succession) {
     if (targets.otherRolesPercent() > 0 && steps.percentChance(targets.otherRolesPercent())) {
       return drawSyscallFaultsInOtherRoles();
@@ -75,8 +79,8 @@ final class MaintenanceRound {
     String node = hitsLeader ? targets.leader() : followers.getFirst();
     int faultCount = isSingleServer ? SINGLE_SERVER_FAULTS_PER_ROUND : FAULTS_PER_ROUND;
     for (int i = 0; i < faultCount; i++) {
-      // Without followers, mix in crashes that wait for no system call. Of these, a power loss
-      // also discards unsynced overwrites, while a kill keeps unsynced data.
+      // Without followers, mix in crashes that wait for no system call. They include power losses,
+      // which also discard unsynced overwrites, and plain kills, which keep unsynced data.
       boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
       injectAndHeal(usesKill ? isKill : isSyscallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);

@@ -36,14 +36,14 @@ sealed interface RoundStep {
    */
   record WaitElectionTimes(double electionTimes, long minFaultAgeNanos) implements RoundStep {}
 
-  /** Lets the load run. Like {@link WaitElectionTimes}, but slow elections do not lengthen it. */
+  /** Lets the load run. Like {@link WaitElectionTimes}, but caps a measured election time. */
   record RunLoad(double electionTimes) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}
 
   /**
-   * Waits until a time in the run. Time spent in actions is excluded, so the gaps between steps are
-   * preserved.
+   * Waits until this time since the start. Time spent in actions does not count, so the gaps
+   * between steps are preserved.
    */
   record WaitUntil(long nanos) implements RoundStep {}
 
@@ -58,7 +58,7 @@ sealed interface RoundStep {
       implements RoundStep {}
 
   /**
-   * * Performs an action that is known in advance.
+   * Performs an action that is known in advance.
    *
    * @param awaited whether the next step waits until the action completes
    * @param deferrable whether it may be delayed until clients have observed earlier faults

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangedObjects {
   public static final String DEQUEUE = "dequeue";
 
-  /** A wildcard for all nodes: a queue can be drained only once. */
+  /** Marks a drained queue as read at all nodes, since it can be drained only once. */
   private static final String ALL_NODES = "*";
 
   private final Map<Object, State> objects = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ public final class ChangedObjects {
   private static final class State {
     private final String kind;
 
-    /** For a queue, counted down again by each final dequeue that returns a value. */
+    /** The invoked changes; for a queue, minus the final dequeues that returned a value. */
     private long attemptedChanges;
 
     private long unrejectedChanges;

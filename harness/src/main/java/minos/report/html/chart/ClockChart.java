@@ -72,7 +72,7 @@ public record ClockChart(List<ClockOffsets> nodeOffsets, List<FaultPeriod> fault
         : String.format(Locale.ROOT, "%+.0f ms", millis);
   }
 
-  /** Labels the line at its largest offset; dashes distinguish lines that overlap. */
+  /** Draws a node's line, labelled at its largest offset; dashes tell overlapping lines apart. */
   private void drawLine(MarkupWriter markup, ClockOffsets line, int index, double maxMillis) {
     StringBuilder path = new StringBuilder();
     Reading peak = line.readings().getFirst();

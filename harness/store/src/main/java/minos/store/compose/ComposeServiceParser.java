@@ -314,10 +314,12 @@ record ComposeServiceParser(
           /* source= */ "", /* volume= */ "", parts[0], /* readOnly= */ false);
     }
     boolean readOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
-    boolean isPath = parts[0].matches("[~./].*");
+    String origin = parts[0];
+    String target = parts[1];
+    boolean isPath = origin.matches("[~./].*");
     return isPath
-        ? new ComposeService.Mount(resolveHostPath(parts[0]), /* volume= */ "", parts[1], readOnly)
-        : new ComposeService.Mount(/* source= */ "", parts[0], parts[1], readOnly);
+        ? new ComposeService.Mount(resolveHostPath(origin), /* volume= */ "", target, readOnly)
+        : new ComposeService.Mount(/* source= */ "", /* volume= */ origin, target, readOnly);
   }
 
   private String resolveHostPath(String text) {

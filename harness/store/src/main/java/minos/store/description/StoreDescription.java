@@ -70,13 +70,14 @@ public record StoreDescription(
     return new Roles(roles.stream().map(RoleDescription::nodeRole).toList());
   }
 
+  /** Whether the description names its roles, instead of having a single unnamed one. */
   public boolean hasRoles() {
     return !roles.getFirst().name().isEmpty();
   }
 
   /**
-   * Where the first role's servers are already running; empty if Minos starts them. All roles
-   * attach the same way.
+   * Where the first role's servers are already running; empty if Minos starts them. The other roles
+   * are attached in the same way as the first.
    */
   public Optional<Attachment> attachment() {
     return roles.getFirst().startup().attached();

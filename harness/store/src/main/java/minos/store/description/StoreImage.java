@@ -56,8 +56,8 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
   }
 
   /**
-   * Builds the image unless this process has built it from the same files, or pulls it if it is
-   * missing.
+   * If the image has a build, builds it, unless this process has built it from the same files.
+   * Otherwise pulls it if it is missing.
    */
   public ImageDefaults buildOrPull(Engine engine, StartProgress progress) throws ClusterFailed {
     try {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * a key range, or a secondary index. Writes use an update or an upsert.
  */
 final class SqlStatements {
+  // Each operation draws a variant, which selects its statements.
   private static final int VARIANT_COUNT = 6;
   private static final int SECONDARY_INDEX_VARIANT = 4;
   private static final int KEY_RANGE_VARIANT = 5;
@@ -43,8 +44,8 @@ final class SqlStatements {
   private boolean hasSentWrite;
 
   /**
-   * Selects the statements of the current operation. Odd variants write by upsert. All variants but
-   * the two named above read by primary key.
+   * Selects the statements of the current operation. Odd variants write by upsert. Reads use the
+   * primary key, except in {@link #SECONDARY_INDEX_VARIANT} and {@link #KEY_RANGE_VARIANT}.
    */
   private long variant;
 

@@ -13,10 +13,10 @@ import minos.yaml.YamlFields;
 /** Parses how the servers log their state: {@code events: {line: 'term=(?<term>\d+)'}}. */
 final class ServerLogFormatParser {
   private static final String EVENTS = "events";
-  private static final String TRIGGERS = "faults-after";
+  private static final String FAULT_TRIGGERS = "faults-after";
   private static final String FORBIDDEN = "logs-must-not";
   private static final String REQUIRED = "logs-must";
-  static final List<String> KEYS = List.of(EVENTS, TRIGGERS, FORBIDDEN, REQUIRED);
+  static final List<String> KEYS = List.of(EVENTS, FAULT_TRIGGERS, FORBIDDEN, REQUIRED);
 
   private static final String LINE = "line";
   private static final String JSON = "json";
@@ -63,7 +63,7 @@ final class ServerLogFormatParser {
   /** Parses the patterns of log lines that trigger faults, are forbidden, or are required. */
   static LogLineRules parseLogLineRules(YamlFields root) {
     return new LogLineRules(
-        patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
+        patterns(root, FAULT_TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }
 
   private static List<Pattern> patterns(YamlFields root, String key) {

@@ -43,8 +43,9 @@ record StoreVersionParser(
     String storeName = context.storeName();
     if (!root.has("versions")) {
       String unnamed = "";
+      List<String> initialVersions = List.of(unnamed);
       return new StoreVersions(
-          List.of(version(unnamed, root, storeName)), List.of(unnamed), /* canDowngrade= */ false);
+          List.of(version(unnamed, root, storeName)), initialVersions, /* canDowngrade= */ false);
     }
     YamlFields section = root.section("versions");
     List<StoreVersion> versions = new ArrayList<>();
@@ -76,7 +77,7 @@ record StoreVersionParser(
         ownImage);
   }
 
-  /** Expands a scalar version to a mapping with {@code command}. */
+  /** Expands the short form of a version, {@code ./kv}, to {@code {command: ./kv}}. */
   private static YamlNode asMapping(YamlNode version) {
     boolean isCommand = !version.text().isEmpty();
     return isCommand

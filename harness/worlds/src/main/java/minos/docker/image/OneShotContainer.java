@@ -17,7 +17,7 @@ public final class OneShotContainer {
   private OneShotContainer() {}
 
   /**
-   * Runs a bash script that may change its own network settings.
+   * Runs a bash script that may change the container's network settings.
    *
    * @return its output
    * @throws ClusterFailed if the container could not be created or timed out

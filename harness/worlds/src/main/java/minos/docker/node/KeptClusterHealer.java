@@ -23,6 +23,8 @@ import minos.host.net.HostNetwork;
 /**
  * Heals the faults that a killed Minos process left active in a cluster that the user asked to
  * keep. Changes nothing else.
+ *
+ * @param abandoned the run of the killed process
  */
 public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
   private static final double FULL_CPU_SHARE = 1;

@@ -33,6 +33,7 @@ final class ServerStartConfigurer {
               .commandLine();
     }
     if (!command.isEmpty() && node.settings().watchedCalls()) {
+      // A Perl wrapper lets the supervisor intercept the system calls of the command.
       command =
           tool("perl")
               .withArguments(ContainerSupervisor.perlArguments(SUPERVISOR_SOCKET, command))

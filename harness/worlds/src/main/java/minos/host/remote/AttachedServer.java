@@ -92,9 +92,9 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
             .map(hexAddress -> "%s:%04X".formatted(hexAddress, port))
             .collect(Collectors.joining(" "));
     CommandResult result = host.run(host.nodeFunctionCommand("attach " + sockets));
-    String[] fields = result.output().strip().split(" ", 2);
-    return result.succeeded() && fields.length == 2
-        ? Optional.of(new Listener(fields[0], fields[1]))
+    String[] pidAndProgram = result.output().strip().split(" ", 2);
+    return result.succeeded() && pidAndProgram.length == 2
+        ? Optional.of(new Listener(pidAndProgram[0], pidAndProgram[1]))
         : Optional.empty();
   }
 

@@ -74,7 +74,8 @@ final class LogReplay {
       if (gapEnd > previousRevision && !isGapWatched) {
         entries = null;
       }
-      log.transactionAt(revision).ifPresent(txn -> checkResult(txn, revision - 1));
+      log.transactionAt(revision)
+          .ifPresent(txn -> checkResult(txn, /* stateRevision= */ revision - 1));
       apply(revision);
       readsByRevision
           .getOrDefault(revision, List.of())
@@ -106,7 +107,7 @@ final class LogReplay {
     }
     entries = after;
     if (log.transactionAt(revision).isPresent()) {
-      return;
+      return; // run() has checked the result of that transaction.
     }
     EtcdStore.State state = new EtcdStore.State(revision - 1, before, /* leases= */ Set.of());
     for (Change change : log.changesAt(revision)) {
@@ -131,14 +132,14 @@ final class LogReplay {
     return next != null && next.entries().equals(after);
   }
 
-  private void checkResult(int operation, long revision) {
+  private void checkResult(int operation, long stateRevision) {
     Call call = Call.of(history.operation(operation));
     if (entries == null) {
       uncheckedCount++;
       entries = EtcdStore.allEntries(call).orElse(null);
       return;
     }
-    EtcdStore.State state = new EtcdStore.State(revision, entries, /* leases= */ Set.of());
+    EtcdStore.State state = new EtcdStore.State(stateRevision, entries, /* leases= */ Set.of());
     if (!MODEL.resultMatches(state, call)) {
       violations.add(
           Violations.Rule.RESULTS,

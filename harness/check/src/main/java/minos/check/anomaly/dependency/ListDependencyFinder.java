@@ -27,8 +27,8 @@ import minos.check.proof.Reason;
 final class ListDependencyFinder extends DependencyFinder {
 
   /**
-   * A ww edge that holds only if there are no dirty reads. Read uncommitted ignores every edge with
-   * the WR flag, so that flag hides it there.
+   * A ww edge that holds only if there are no dirty reads. It also has the WR flag, because the
+   * check for read uncommitted ignores every edge with that flag.
    */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
@@ -100,24 +100,25 @@ final class ListDependencyFinder extends DependencyFinder {
 
   private void addKeyEdges(int keyId, KeyAccesses keyAccesses) {
     ListRead longest = ListRead.longest(keyAccesses.reads);
-    // The longest read, and all reads that are not prefixes of it.
-    List<ListRead> decisiveReads = new ArrayList<>(List.of(longest));
+    // A read diverges if it is not a prefix of the longest one.
+    List<ListRead> longestAndDivergentReads = new ArrayList<>(List.of(longest));
     keyAccesses.reads.stream()
         .filter(read -> !read.isPrefixOf(longest))
-        .forEach(decisiveReads::add);
-    for (ListRead read : decisiveReads) {
+        .forEach(longestAndDivergentReads::add);
+    for (ListRead read : longestAndDivergentReads) {
       if (readCheck.reportIfImpossible(keyId, read)) {
         return;
       }
     }
     // First pass: only the appends of acknowledged transactions.
     List<ListRead> committedReads =
-        decisiveReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
+        longestAndDivergentReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
     Set<Integer> committedAppenders = new HashSet<>(keyAccesses.appenders);
     committedAppenders.removeIf(appender -> !transactions.isCommitted(appender));
     boolean allCommitted = committedAppenders.size() == keyAccesses.appenders.size();
-    for (int at = 0; at < decisiveReads.size(); at++) {
-      allCommitted &= decisiveReads.get(at).list().size() == committedReads.get(at).list().size();
+    for (int at = 0; at < longestAndDivergentReads.size(); at++) {
+      allCommitted &=
+          longestAndDivergentReads.get(at).list().size() == committedReads.get(at).list().size();
     }
     if (!readCheck.checkPrefixes(keyId, committedReads, Kind.INCOMPATIBLE_ORDER)) {
       return;
@@ -127,9 +128,10 @@ final class ListDependencyFinder extends DependencyFinder {
             this, keyId, ListRead.longest(committedReads), committedAppenders, DependencyGraph.WW);
     if (!allCommitted && appendOrder.isPresent()) {
       // Second pass: all appends.
-      boolean hasAbortedRead = readCheck.reportAbortedRead(keyId, decisiveReads);
+      boolean hasAbortedRead = readCheck.reportAbortedRead(keyId, longestAndDivergentReads);
       if (hasAbortedRead
-          || !readCheck.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
+          || !readCheck.checkPrefixes(
+              keyId, longestAndDivergentReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
       appendOrder = AppendOrder.derive(this, keyId, longest, keyAccesses.appenders, WW_IN_DOUBT);

@@ -29,7 +29,7 @@ final class DynamicTopologicalOrder {
   private final int[] states;
 
   /** For each state, its latest added edge; null if it has none. */
-  private final @Nullable Edge[] newestEdge;
+  private final @Nullable Edge[] newestEdgeBySource;
 
   private final List<Edge> addedEdges = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class DynamicTopologicalOrder {
     for (int position = 0; position < states.length; position++) {
       positions[states[position]] = position;
     }
-    newestEdge = new Edge[states.length];
+    newestEdgeBySource = new Edge[states.length];
     visitedInSearch = new int[states.length];
     parent = new int[states.length];
     parentEdge = new Edge[states.length];
@@ -82,7 +82,7 @@ final class DynamicTopologicalOrder {
   void truncateEdges(int size) {
     while (addedEdges.size() > size) {
       Edge edge = addedEdges.removeLast();
-      newestEdge[edge.source] = edge.older;
+      newestEdgeBySource[edge.source] = edge.older;
     }
   }
 
@@ -91,7 +91,7 @@ final class DynamicTopologicalOrder {
     return positions[target] <= positions[source] && searchPath(target, source);
   }
 
-  /** The reason for the cycle that {@link #wouldCloseCycle} found last. */
+  /** Explains the cycle that the latest {@link #wouldCloseCycle} found for this source. */
   DependencyReason cycleReason(int source) {
     List<Integer> transactions = new ArrayList<>();
     List<DependencyReason> premises = new ArrayList<>();
@@ -118,8 +118,8 @@ final class DynamicTopologicalOrder {
       searchPath(target, source); // Finds no path, but marks the states that must move.
       moveVisitedToEnd(positions[target], positions[source], onMoved);
     }
-    addedEdges.add(new Edge(source, target, reason, newestEdge[source]));
-    newestEdge[source] = addedEdges.getLast();
+    addedEdges.add(new Edge(source, target, reason, newestEdgeBySource[source]));
+    newestEdgeBySource[source] = addedEdges.getLast();
   }
 
   /** Moves the states visited by the last search to the end of the range {@code [from, to]}. */
@@ -146,8 +146,8 @@ final class DynamicTopologicalOrder {
   }
 
   /**
-   * Whether a path leads to the goal. Marks each state that it visits, and skips those after the
-   * goal.
+   * Whether a path leads to the goal. Marks each state that it visits, and skips those that follow
+   * the goal in the order.
    */
   private boolean searchPath(int from, int goal) {
     searchId++;
@@ -176,7 +176,7 @@ final class DynamicTopologicalOrder {
       stackSize =
           pushIfUnvisited(
               view.commitStateOfStart(state), state, /* addedEdge= */ null, maxPosition, stackSize);
-      for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {
+      for (Edge edge = newestEdgeBySource[state]; edge != null; edge = edge.older) {
         stackSize = pushIfUnvisited(edge.target, state, edge, maxPosition, stackSize);
       }
     }

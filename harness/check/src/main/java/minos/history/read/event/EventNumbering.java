@@ -41,7 +41,8 @@ public final class EventNumbering {
   }
 
   /**
-   * Returns max(recorded time, last time), or last time + 1 if the time is missing.
+   * Raises a time to the last event's time if it is earlier; returns {@link #nextTime} if it is
+   * missing.
    *
    * @param recordedTime the event's time, or {@link #NO_TIME}
    */

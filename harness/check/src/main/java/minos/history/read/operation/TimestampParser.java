@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class TimestampParser {
   static final long NANOS_PER_SECOND = 1_000_000_000;
 
+  // Limits that keep a time in nanoseconds within a long.
   private static final long SECONDS_MAX = 9_000_000_000L;
   private static final double NANOS_MAX = 9e18;
 

@@ -16,8 +16,8 @@ import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
  * happens with millisecond timestamps.
  *
  * <p>The two operations should stay in order, yet overlap other clients' operations at that
- * timestamp. A history can express this for only one client per timestamp. That client's events go
- * after all other invocations and before all other completions.
+ * timestamp. A history can express this for only one client per timestamp. At that timestamp, that
+ * client's events go after all other invocations and before all other completions.
  *
  * @param orderedClientByTime for each time, the client whose events keep their order
  * @param unorderedPairs the number of tied pairs that become concurrent

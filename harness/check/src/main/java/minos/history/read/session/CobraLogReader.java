@@ -56,7 +56,7 @@ public final class CobraLogReader {
     return reader.transactions.size() > 0;
   }
 
-  /** Reads the logs of several clients, with a newline after each. */
+  /** Reads the concatenated logs of several clients; a newline ends each log. */
   public static HistoryAssembler load(InputStream in, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
     CobraLogReader reader = new CobraLogReader(in, problems);
