@@ -22,7 +22,7 @@ final class StandardOutput extends FilterOutputStream {
   /** Replaces {@link System#out}. */
   static StandardOutput install() {
     StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
-    System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+    System.setOut(new PrintStream(output, /* autoFlush= */ true, StandardCharsets.UTF_8));
     return output;
   }
 

@@ -24,7 +24,7 @@ public final class StatusLine implements RunListener {
   private final long startNanos;
   private long lastShownNanos;
   private int shownLength;
-  private String step = "";
+  private String shownStep = "";
   private Progress checkProgress = Progress.NONE;
   private Optional<Duration> plannedTime = Optional.empty();
 
@@ -47,18 +47,21 @@ public final class StatusLine implements RunListener {
 
   @Override
   public void onPhase(String message) {
-    if (!isInInitialSilence() && (console.live() || isUpdateDue())) {
+    if (!isInInitialSilence() && (isTerminal() || isUpdateDue())) {
       show(message + " ...");
     }
   }
 
-  /** A terminal shows each new step at once; a log shows only the first step and slow steps. */
+  /**
+   * Shows a step of the cluster's startup. A terminal shows each new step at once; a log shows only
+   * the first step and slow steps.
+   */
   @Override
   public synchronized void at(String newStep, String progress) {
-    boolean isFirstStep = step.isEmpty();
-    boolean isNewStepOnTerminal = console.live() && !newStep.equals(step);
+    boolean isFirstStep = shownStep.isEmpty();
+    boolean isNewStepOnTerminal = isTerminal() && !newStep.equals(shownStep);
     if (isFirstStep || isNewStepOnTerminal || isUpdateDue()) {
-      step = newStep;
+      shownStep = newStep;
       show(newStep + (progress.isEmpty() ? "" : " (" + progress + ")") + " ...");
     }
   }
@@ -76,9 +79,13 @@ public final class StatusLine implements RunListener {
     show(format(status, checkProgress, plannedTime));
   }
 
+  private boolean isTerminal() {
+    return console.live();
+  }
+
   private boolean isUpdateDue() {
     return clock.getAsLong() - lastShownNanos
-        >= (console.live() ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS);
+        >= (isTerminal() ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS);
   }
 
   @Override
@@ -167,7 +174,7 @@ public final class StatusLine implements RunListener {
 
   private void show(String text) {
     lastShownNanos = clock.getAsLong();
-    if (!console.live()) {
+    if (!isTerminal()) {
       console.say(text);
       return;
     }

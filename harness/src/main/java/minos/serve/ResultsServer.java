@@ -62,7 +62,7 @@ public final class ResultsServer implements AutoCloseable {
 
   @Override
   public void close() {
-    http.stop(0);
+    http.stop(/* delay= */ 0);
     workers.shutdownNow();
     workers.close();
   }

@@ -15,16 +15,16 @@ public final class DurationForecast {
   private static final int SAMPLES_MAX = 12;
 
   /** Initial estimate for container startup, teardown and checking. */
-  private static final double REAL_OVERHEAD_SECONDS = 45;
+  private static final double INITIAL_OVERHEAD_SECONDS = 45;
 
-  /** First estimate of real seconds per simulated second. */
-  private static final double SIMULATED_FACTOR = 0.2;
+  /** Initial estimate of real seconds per simulated second. */
+  private static final double INITIAL_SIMULATED_FACTOR = 0.2;
 
   private static final double SIMULATED_MIN_SECONDS = 1;
 
   /**
    * Recent samples per world: {@code wall - configured} seconds for real runs, {@code wall /
-   * configured} for simulated runs.
+   * configured} for simulated runs. The configured time is the case's {@code --time}.
    */
   private final Map<String, Deque<Double>> samplesByWorld = new HashMap<>();
 
@@ -33,8 +33,9 @@ public final class DurationForecast {
     double configured = configuredSeconds(testCase);
     double seconds =
         testCase.isSimulated()
-            ? Math.max(SIMULATED_MIN_SECONDS, configured * worstSample(testCase, SIMULATED_FACTOR))
-            : configured + worstSample(testCase, REAL_OVERHEAD_SECONDS);
+            ? Math.max(
+                SIMULATED_MIN_SECONDS, configured * worstSample(testCase, INITIAL_SIMULATED_FACTOR))
+            : configured + worstSample(testCase, INITIAL_OVERHEAD_SECONDS);
     return Duration.ofNanos((long) (seconds * 1e9));
   }
 

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 /**
  * Encodes and decodes the values of one type.
  *
- * @param type the class of the values; {@link RecordLayout} uses it to find the codec of a
+ * @param type the class of the values; {@link RecordLayout} uses it to find the codec of a record
  *     component
  */
 public record Codec<T>(

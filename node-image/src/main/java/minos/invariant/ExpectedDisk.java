@@ -41,7 +41,7 @@ public final class ExpectedDisk implements PersistentState {
     unsyncedChanges.addLast(change);
   }
 
-  /** Records that the disk has reported all writes up to this number as durable. */
+  /** Records that the disk has reported all writes up to {@code writeNumber} as durable. */
   public void onFsynced(long writeNumber) {
     while (!unsyncedChanges.isEmpty() && !isWriteAfter(unsyncedChanges.getFirst(), writeNumber)) {
       applyDurable(unsyncedChanges.removeFirst());
@@ -110,7 +110,7 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   private void assertLog(RecoveredState contents) {
-    long truncatedFrom = lowestPendingTruncation();
+    long truncatedFrom = lowestUnsyncedTruncation();
     long firstIndex = contents.log().isEmpty() ? Long.MAX_VALUE : contents.log().getFirst().index();
     long recoveredSnapshotIndex = contents.snapshot().map(SnapshotMetadata::index).orElse(0L);
     for (EntryId id : log) {
@@ -130,8 +130,8 @@ public final class ExpectedDisk implements PersistentState {
     }
   }
 
-  /** The lowest index that a pending change may have truncated. */
-  private long lowestPendingTruncation() {
+  /** The lowest index that an unsynced change may have truncated. */
+  private long lowestUnsyncedTruncation() {
     long truncatedFrom = Long.MAX_VALUE;
     for (Effect change : unsyncedChanges) {
       if (change instanceof Effect.Write write) {

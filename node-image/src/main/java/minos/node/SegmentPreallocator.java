@@ -64,6 +64,7 @@ final class SegmentPreallocator {
         if (hasSpace) {
           wakeUps.acquire();
         } else {
+          // Retry after a wake-up or after the timeout, whichever comes first.
           boolean ignored = wakeUps.tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
         wakeUps.drainPermits();

@@ -2,9 +2,9 @@ package minos.raft;
 
 /**
  * Raft's rules on reads, outcomes of commands and client sessions, one per method; a part of {@link
- * RaftRules}. Each default is the correct rule, which a planted flaw may override. A parameter that
- * the correct rule ignores is there for a flaw. Sections (§) refer to the Raft paper, unless they
- * name Ongaro's dissertation.
+ * RaftRules}. Each default is the correct rule, which a planted flaw (a deliberate bug) may
+ * override. A parameter that the correct rule ignores is there for a flaw. Sections (§) refer to
+ * the Raft paper, unless they name Ongaro's dissertation.
  */
 public interface ClientRules {
 
@@ -131,8 +131,8 @@ public interface ClientRules {
   }
 
   /**
-   * The command that a server executes for a committed one. It must be identical on all servers, so
-   * that their states agree (§2).
+   * What a server executes when it applies a committed command: that very command, so that the
+   * states of all servers agree (§2).
    */
   default Payload executedAs(Payload command, NodeId server) {
     return command;

@@ -91,15 +91,15 @@ public final class MixedWorkload {
         options.settings());
   }
 
-  /** The kind of the object with this key. */
+  /** The kind of the object with this key, as an index in {@link #KINDS}. */
   private static int kindOf(@Nullable Object key) {
     return key instanceof Long number ? (int) (number % KINDS.size()) : 0;
   }
 
   /**
-   * Draws each operation from a random kind's generator. Some clients only read, since a write can
-   * redirect a client to another server. They use only registers and counters, since the generators
-   * of the other kinds would make them write.
+   * Draws each operation from a random kind's generator. Some clients only read, so that they stay
+   * at their server: a write can be redirected to another one. These clients use only registers and
+   * counters, since the generators of the other kinds would make them write.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {

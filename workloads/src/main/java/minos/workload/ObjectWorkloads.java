@@ -20,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The workloads on a few objects of one kind, each of which must be linearizable.
  *
- * <p>A change is an operation other than a read. {@code lastValue} is the value of the last
- * requested change, or 0 if there was none.
+ * <p>A change is an operation other than a read. Each {@link ObjectWorkload} below gets two
+ * functions: one creates a read of a key, and the other a change. In the latter, {@code lastValue}
+ * is the value of the previous change generated for that key, or {@code NO_VALUE}.
  */
 public final class ObjectWorkloads {
+  private static final long NO_VALUE = 0;
+
   /** One in this many changes of {@link #CAS_REGISTER} is a plain write. */
   private static final int WRITES_ONE_IN = 8;
 
@@ -53,7 +56,7 @@ public final class ObjectWorkloads {
           new CasRegister(),
           ObjectWorkloads::read,
           (key, newValue, lastValue, seed) ->
-              lastValue == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
+              lastValue == NO_VALUE || seed.child("write").below(WRITES_ONE_IN) == 0
                   ? new Invocation("write", key, newValue)
                   : new Invocation("cas", key, List.of(lastValue, newValue)));
 
@@ -85,7 +88,7 @@ public final class ObjectWorkloads {
           new KeyValue(),
           ObjectWorkloads::get,
           (key, newValue, lastValue, seed) ->
-              lastValue != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
+              lastValue != NO_VALUE && seed.child("delete").below(DELETES_ONE_IN) == 0
                   ? new Invocation("delete", key, null)
                   : new Invocation("put", key, newValue));
 
@@ -148,14 +151,14 @@ public final class ObjectWorkloads {
         new CasRegister(),
         ObjectWorkloads::read,
         (key, newValue, lastValue, seed) ->
-            seed.child("cas").flip() && lastValue != 0
+            seed.child("cas").flip() && lastValue != NO_VALUE
                 ? new Invocation("cas", key, List.of(lastValue, newValue))
                 : new Invocation("write", key, newValue));
   }
 
   /** Draws a change: half are puts, a quarter deletes and a quarter compare-and-sets. */
   private static Invocation keyValueChange(long key, long newValue, long lastValue, Seed seed) {
-    if (lastValue == 0 || seed.child("put").flip()) {
+    if (lastValue == NO_VALUE || seed.child("put").flip()) {
       return new Invocation("put", key, newValue);
     }
     return seed.child("delete").flip()

@@ -68,7 +68,7 @@ public final class QueueWorkload {
             .flatMap(dequeue -> Collections.nCopies(FINAL_DEQUEUES, dequeue).stream())
             .toList();
     Generator drainOnce = Generators.each(drain);
-    // The setting holds --checks; without it, the workload checks linearizability.
+    // The workload checks linearizability unless the user chose the checks with --checks.
     boolean checksLinearizability = options.settings().text(RunChecker.CHECKS_SETTING).isEmpty();
     return checksLinearizability
         ? drainOnce

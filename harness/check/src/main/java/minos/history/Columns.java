@@ -90,12 +90,12 @@ public final class Columns {
     return builder.keys.size();
   }
 
-  /** The number of the operation's key; see {@link #keyAt}. */
+  /** The index of the operation's key; see {@link #keyAt}. */
   public int key(int operation) {
     return builder.key[operation];
   }
 
-  /** The key with this number; null if the history has no keys. */
+  /** The key with this index; null if the history has no keys. */
   public @Nullable Object keyAt(int key) {
     return builder.values.get((int) builder.keys.key(key));
   }
@@ -105,17 +105,17 @@ public final class Columns {
     return IndependentTuples.areAllTuples(builder);
   }
 
-  /** The number of different operation names. */
+  /** The number of different operation names; Jepsen calls such a name {@code f}. */
   public int fs() {
     return builder.operationNames.size();
   }
 
-  /** The number of the operation's name; see {@link #fAt}. */
+  /** The index of the operation's name; see {@link #fAt}. */
   public int f(int operation) {
     return builder.f[operation];
   }
 
-  /** The operation name with this number, such as {@code read}. */
+  /** The operation name with this index, such as {@code read}. */
   public String fAt(int f) {
     return String.valueOf(builder.values.get((int) builder.operationNames.key(f)));
   }
@@ -300,6 +300,7 @@ public final class Columns {
     if (keys() <= 1) {
       return new ByKey(new int[] {0, events()}, events);
     }
+    // A counting sort by key.
     int[] starts = new int[keys() + 1];
     for (int operation = 0; operation < builder.size; operation++) {
       int eventCount = builder.completed[operation] == NEVER ? 1 : 2;

@@ -40,10 +40,11 @@ public final class HistoryTrustCheck {
   public static Verdict checkSkippedLines(
       MissingEventCounts missingEvents, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
-    // If the checker needs completions, any loss that can hide a violation can also cause one.
-    boolean isViolationDespiteMissingCompletions = isInvalid && !needsCompletions;
+    // If the checker needs completions, any missing event that can hide a violation can also cause
+    // a false one. So mayHideViolation decides for its invalid verdicts, too.
+    boolean isInvalidRegardlessOfCompletions = isInvalid && !needsCompletions;
     boolean verdictMayChange =
-        isViolationDespiteMissingCompletions
+        isInvalidRegardlessOfCompletions
             ? missingEvents.mayCauseFalseAlarm()
             : missingEvents.mayHideViolation();
     if (!verdictMayChange) {
@@ -65,6 +66,7 @@ public final class HistoryTrustCheck {
 
   private static Verdict withDoubt(Verdict verdict, Reason why) {
     Verdict doubt = Verdicts.unknown(CHECKER_NAME, why);
+    // A violation is reported before the doubt; any other reasons after it.
     List<String> reasons =
         verdict.validity() == Validity.INVALID
             ? Reasons.concat(verdict.reasons(), doubt.reasons())

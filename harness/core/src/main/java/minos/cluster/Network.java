@@ -3,7 +3,7 @@ package minos.cluster;
 /** The network between the nodes of a cluster, which faults can partition and disturb. */
 public interface Network {
   /**
-   * Starts a partition; replaces an earlier one.
+   * Starts a partition, which cuts the links in the grudge; replaces an earlier partition.
    *
    * @return proof from inside the nodes that the partition holds and affects no other link
    * @throws FaultNotInjected if that cannot be proven
@@ -19,19 +19,19 @@ public interface Network {
 
   /**
    * Starts a packet fault, such as loss or delay, in addition to any partition; replaces an earlier
-   * disturbance.
+   * packet fault.
    *
    * @return measurements of the effect, and the mechanism used
-   * @throws FaultNotInjected if the disturbance is not available here, or had no measurable effect
+   * @throws FaultNotInjected if the fault is not available here, or had no measurable effect
    */
   default Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
     throw new FaultNotInjected("this network does not support packet faults: " + disturbance);
   }
 
   /**
-   * Ends the disturbance. Changes only rules that Minos has added.
+   * Ends the packet fault. Changes only rules that Minos has added.
    *
-   * @return the effect of the disturbance, and proof that it has ended
+   * @return the effect of the fault, and proof that it has ended
    */
   default Evidence calm() throws FaultNotInjected {
     return Evidence.of("this network has no packet faults");

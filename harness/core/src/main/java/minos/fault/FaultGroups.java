@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * Groups the fault types that reveal the same bugs. Usually a {@link Fault.Family} is one group,
- * but each custom fault is its own. Group names appear in finding fingerprints, so they must never
- * change.
+ * but each custom fault has a group of its own. Group names appear in finding fingerprints, so they
+ * must never change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();
@@ -26,6 +26,7 @@ public final class FaultGroups {
   private FaultGroups() {}
 
   public static String of(FaultType type) {
+    // The *_AT_CALL types strike at a system call; they are grouped by their effect.
     if (type.losesPowerImmediately() || type == BuiltInFaultType.POWER_LOSS_AT_CALL) {
       return POWER_LOSS;
     }

@@ -14,7 +14,10 @@ public interface Generator {
   /** Returns the next operation, or a time to wait for. */
   Next next(Context context);
 
-  /** Additional final reads, such as for an interrupted transaction; usually none. */
+  /**
+   * The extra final reads to perform if the load stops at this point, such as for an interrupted
+   * transaction; usually none.
+   */
   default Generator last() {
     return Generators.nothing();
   }

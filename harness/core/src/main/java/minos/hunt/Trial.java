@@ -37,7 +37,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
   /**
    * A bug that a detector found, and the simulated time of the detection.
    *
-   * @param title names the failure briefly, such as the invariant
+   * @param title a short name of the failure, such as the violated invariant's
    * @param details empty if the title suffices
    * @param findings the most significant first; none if the run was aborted
    */
@@ -56,7 +56,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    *
    * @param detections what each detector found; empty if nothing is wrong
    * @param doubt why the verdict is unknown, if no detector fired
-   * @param flawDeviations how often the planted flaw took effect; empty without a flaw or a count
+   * @param flawDeviations how often the planted flaw took effect; empty if there is no flaw, or the
+   *     cluster does not count this
    * @param virtualNanos from the start of the load to the end of the final reads
    * @param processorNanos CPU time of the trial
    */
@@ -126,6 +127,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       History fullHistory = new History(history);
       Verdict historyVerdict =
           new TimedCheck(Limits.DEFAULT).check(fullHistory, run.checker()).verdict();
+      // Only what clients can notice; failures inside nodes have their own detectors.
       Outcome clientOutcome =
           observations
               .outcome(/* checksNodes= */ false)
@@ -166,7 +168,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     if (detectors.contains(BugDetector.LIVENESS)) {
       return FinalCheck.LIVENESS;
     }
-    // Unanswered requests fail the run only if it has a recovery limit.
+    // Servers must answer final requests only if the test limits the time that recovery may take.
     return test.faults().recoveryLimit().isPresent() ? FinalCheck.REQUESTS : FinalCheck.NONE;
   }
 

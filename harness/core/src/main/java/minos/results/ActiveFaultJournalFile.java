@@ -119,7 +119,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
           : runName + " was killed with active faults: " + String.join(", ", unhealed.keySet());
     }
 
-    /** The healing request for this run; empty if no fault is active. */
+    /** Describes this run for the code that heals its cluster; empty if no fault is active. */
     Optional<BrokenOff> toAbandonedRun() {
       boolean hasFaultInsideServer =
           unhealed.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));

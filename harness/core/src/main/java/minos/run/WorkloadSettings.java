@@ -24,7 +24,8 @@ public record WorkloadSettings(Map<String, String> values) {
   public static final String READS_PER_NODE = "reads-per-node";
 
   /**
-   * The key under which version 0.2 stored the default of {@link #READS_PER_NODE}. Reports omit it.
+   * The key under which runs of Minos 0.2 stored the default of {@link #READS_PER_NODE}. It is
+   * still read, but reports omit it.
    */
   public static final String USUAL_READS_PER_NODE = "usual-reads-per-node";
 
@@ -75,8 +76,8 @@ public record WorkloadSettings(Map<String, String> values) {
    * @throws IllegalArgumentException with a one-line message unless it is "total" or in [0, 1]
    */
   public Optional<Double> availability() {
-    return validatedValue(
-            AVAILABILITY, "total|1(\\.0*)?|0?\\.[0-9]+|0", "total, or a number from 0 to 1")
+    String zeroToOne = "1(\\.0*)?|0?\\.[0-9]+|0";
+    return validatedValue(AVAILABILITY, "total|" + zeroToOne, "total, or a number from 0 to 1")
         .map(share -> share.equals("total") ? 1 : Double.parseDouble(share));
   }
 
@@ -138,7 +139,7 @@ public record WorkloadSettings(Map<String, String> values) {
   }
 
   /**
-   * One of {@link #READ_PROMISES}.
+   * The read consistency that the store promises: one of {@link #READ_PROMISES}.
    *
    * @throws IllegalArgumentException with one clear line if it is anything else
    */

@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 public interface Trials {
   /**
-   * A candidate that failed.
+   * A candidate (a reduced schedule) that reproduced the failure.
    *
    * @param candidateIndex its index in the list given to {@link Trials#findFailing}
    * @param executed the schedule as executed up to the failure
@@ -22,7 +22,7 @@ public interface Trials {
    */
   Optional<Failure> findFailing(List<Reduction> candidates, int seeds);
 
-  /** Returns schedules that are cut down in one step to the likely causes of the latest failure. */
+  /** Returns candidates that keep only the likely causes of the latest failure. */
   List<Reduction> reductionsToLikelyCauses();
 
   /**

@@ -197,6 +197,7 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private static Test baseTest(RunDescription options) throws BadArguments {
+    // NODES maps each role to its count; a plain "--nodes 5" has the role "".
     boolean hasCountWithoutRole = options.get(RunOptions.NODES).containsKey("");
     BadArguments.unless(hasCountWithoutRole, "--nodes: a hunt takes one number, without roles");
     BadArguments.unless(
@@ -235,7 +236,7 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private static int exitCode(List<FlawResult> rows) {
-    // The control group holds the runs without a planted flaw.
+    // Each flaw has one row; the control row counts the runs without a planted flaw.
     boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.caught() > 0);
     boolean hasMissedFlaw = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
     boolean hasRowWithoutVerdict =

@@ -90,7 +90,7 @@ public final class RepeatedRuns {
 
   private Result runOne(Test test) throws FileAccessException, ClusterFailed {
     long startNanos = clock.nanos();
-    // Only the first seed may be run twice to check determinism.
+    // The determinism check runs a test twice, so skip it for all but the first seed.
     boolean isLaterRun = test.seed() != firstRequest.test().seed();
     FinishedRun finished =
         runs.execute(
@@ -98,18 +98,18 @@ public final class RepeatedRuns {
             listener);
     Validity validity = finished.outcome().validity();
     RunReport report = CaseRunResultFactory.writeReport(finished);
-    long nanos = clock.nanos() - startNanos;
+    long elapsedNanos = clock.nanos() - startNanos;
     return new Result(
         finished.info(),
         validity,
         finished.history().operations().size(),
-        nanos,
+        elapsedNanos,
         CaseRunResultFactory.of(
             finished,
             firstRequest.system().storeName(),
             report,
             firstRequest.resultsFolder(),
-            nanos),
+            elapsedNanos),
         validity == Validity.VALID ? Optional.empty() : Optional.of(report));
   }
 }

@@ -60,8 +60,9 @@ final class CaseAttempts {
   }
 
   /**
-   * A replay repeats until its finding reproduces, another finding fails the suite, enough runs
-   * were valid, or too many were not.
+   * A replay is a case that runs an earlier finding's scenario. It repeats until one of these
+   * holds: the finding reproduces, another finding fails the suite, enough runs were valid, or too
+   * many runs were not valid.
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();

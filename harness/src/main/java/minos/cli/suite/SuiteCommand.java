@@ -196,6 +196,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
+  /** Runs the suite as a Kubernetes job, and merges the results of its shards. */
   private int submit(SuitePlan plan)
       throws BadArguments, FileAccessException, ClusterFailed, IOException {
     Path tempFolder = Folders.createTemporary("minos-job-");
@@ -276,6 +277,7 @@ public final class SuiteCommand implements Callable<Integer> {
         resumedFolder.isPresent()
             ? resumedFolder.get()
             : SuiteFolder.create(results.folder(), plan.suite(), now);
+    // Besides the planned cases, replay the scenarios of earlier findings.
     List<SuiteCase> cases = new ArrayList<>(plan.cases());
     if (resumedFolder.isPresent()) {
       cases.addAll(folder.read().replays());

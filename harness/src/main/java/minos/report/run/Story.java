@@ -24,7 +24,7 @@ import minos.report.picture.OperationSpan;
  */
 public record Story(
     List<String> nodes, List<Event> events, int omittedCount, List<String> powerLossNotes) {
-  /** Damage may appear this long after its fault was healed, as at the next election. */
+  /** Damage may appear this long after its fault was healed, for example at the next election. */
   private static final long DAMAGE_DELAY_NANOS = 3_000_000_000L;
 
   private static final int OPERATIONS_MAX = 6;
@@ -65,6 +65,7 @@ public record Story(
     if (contradiction.isEmpty() && timeline.failingSince().isEmpty()) {
       return EMPTY;
     }
+    // Matters only for a failure without a contradiction, such as a crash.
     long failureNanos = timeline.failingSince().orElse(0);
     long start = contradiction.map(Story::startNanos).orElse(failureNanos - DAMAGE_DELAY_NANOS);
     long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + DAMAGE_DELAY_NANOS);
@@ -80,6 +81,7 @@ public record Story(
       if (fault.proof().proven() && fault.overlaps(start, end)) {
         candidates.add(event(timeline, Math.min(fault.from(), end), Kind.FAULT, fault.label()));
         addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
+        // The evidence of a power loss names the files that lost changes.
         fault.proof().lines().stream()
             .filter(DiskUse::namesFiles)
             .forEach(line -> powerLossNotes.add("at " + formatSeconds(fault.from()) + ", " + line));

@@ -15,7 +15,7 @@ import minos.time.Durations;
  */
 public record FaultImpact(long okDuring, OptionalLong nanosToFirstOk, OptionalDouble availability) {
 
-  /** Formats the time until the first success; {@code at once} if clients never waited for it. */
+  /** Formats the time until the first success; {@code at once} if it is zero. */
   public String recoveryLabel() {
     if (nanosToFirstOk.isEmpty()) {
       return "never";

@@ -57,14 +57,20 @@ public final class CoverageText {
         .findFirst();
   }
 
-  /** Formats {@code a crash in an election: 3 · a crash in a recovery: 1}. */
+  /**
+   * Formats how often the run reached each situation, a state that takes several faults in the
+   * right order: {@code a crash in an election: 3 · a crash in a recovery: 1}.
+   */
   private static String situations(BackgroundResults background) {
     return background.situations().entrySet().stream()
         .map(it -> it.getKey().description() + ": " + it.getValue())
         .collect(Collectors.joining(" · "));
   }
 
-  /** Lists what the run did not test. Empty if the run has a finding: gaps weaken only a pass. */
+  /**
+   * Lists what the run did not test. Empty if the run has a finding, since such gaps matter only if
+   * it passed.
+   */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return run.outcome().findings().isEmpty()
@@ -134,7 +140,7 @@ public final class CoverageText {
     return String.join(" · ", parts);
   }
 
-  /** Formats {@code reads/changes ok: n1 310/122 · n2 0/0}. */
+  /** Counts the successful reads and writes: {@code reads/changes ok: n1 310/122 · n2 0/0}. */
   private static String successes(Coverage coverage) {
     boolean isByNode = !coverage.nodes().isEmpty() && coverage.nodes().size() <= NODES_MAX;
     return "reads/changes ok: "

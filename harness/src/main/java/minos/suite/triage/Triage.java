@@ -79,7 +79,8 @@ public final class Triage {
     for (TrackedFinding known : previousMemory.findings()) {
       boolean wasSeenTonight =
           failuresByKey.containsKey(known.key()) || keyAfterShrinking(known).isPresent();
-      // The history is empty if only an earlier pass over this same night saw the finding.
+      // previousMemory omits tonight, so the history is empty if the finding was first seen
+      // tonight, before the suite was resumed or merged again.
       if (wasSeenTonight || known.history().nights().isEmpty()) {
         continue;
       }
@@ -141,7 +142,7 @@ public final class Triage {
                 .or(() -> findCaseQuarantine(matchingFailures))
                 .map(Quarantine::description));
     // Keep the old last-seen date if another of tonight's findings could explain this failure.
-    // That finding would make this one look present even after a fix.
+    // Otherwise the other bug would make this one look present even after its fix.
     boolean mayHaveOtherCause =
         failuresByKey.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
@@ -191,7 +192,7 @@ public final class Triage {
 
   /**
    * Chooses a finding's example. A new scenario (the fault script for replays) replaces the stored
-   * one only if it is reproducible.
+   * one only if it has reproduced the failure.
    */
   private Occurrence chooseExample(FindingKey key, List<Failure> matchingFailures) {
     Occurrence best =
@@ -210,6 +211,7 @@ public final class Triage {
     if (best.key().equals(key)) {
       return best;
     }
+    // No occurrence has exactly this key, so give the best one its symptom and trigger.
     return new Occurrence(
         key.symptom(),
         best.explanation(),
@@ -225,19 +227,20 @@ public final class Triage {
         testCase -> matcher.replayedFinding(testCase).equals(Optional.of(example.key()));
     int failedReplays =
         (int) matchingFailures.stream().map(Failure::testCase).filter(replaysThisFinding).count();
-    int failedCases = matchingFailures.size() - failedReplays;
+    int failedRegularRuns = matchingFailures.size() - failedReplays;
     List<String> requiredFaults = example.isMinimal() ? example.faultGroups() : List.of();
-    int passedCases = passedRuns(example.symptom().store()).countWithFaults(requiredFaults);
+    int passedRegularRuns = passedRuns(example.symptom().store()).countWithFaults(requiredFaults);
     return new FindingHistory.Entry(
         tonight,
         status,
-        new FailureRate(failedCases, failedCases + passedCases),
+        new FailureRate(failedRegularRuns, failedRegularRuns + passedRegularRuns),
         new FailureRate(failedReplays, failedReplays + validRuns(replaysThisFinding).size()));
   }
 
   private PassedRuns passedRuns(String store) {
     List<CaseRunResult> valid =
         validRuns(testCase -> testCase.store().equals(store) && testCase.replay().isEmpty());
+    // Situations are cluster states that take several faults, such as a crash in an election.
     Map<String, Integer> situations = new TreeMap<>();
     valid.forEach(run ->
         run.metrics()

@@ -42,7 +42,8 @@ public final class ContainerCluster extends ServerCluster {
   /**
    * Why containers of an image cannot be started now; empty if they can.
    *
-   * @param image the image, which is built if it is missing
+   * @param image the image; it may be missing if the base image, from which it is built, is
+   *     available
    */
   public static Optional<String> unavailable(String image) {
     try (Engine engine = Engine.find()) {
@@ -67,7 +68,10 @@ public final class ContainerCluster extends ServerCluster {
     }
   }
 
-  /** Removes what killed runs left, heals clusters that they kept, and describes each action. */
+  /**
+   * Cleans up after killed runs: removes their leftovers, and heals the clusters that were meant to
+   * outlive them. Returns a message for each action.
+   */
   public static List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed {
     try (Engine engine = Engine.connect()) {
       List<String> messages = new ArrayList<>();

@@ -7,7 +7,8 @@ import minos.link.DelayDistribution;
 import minos.link.Fractions;
 
 /**
- * The latency and failure rates of the simulated network, disks and kills, when no fault is active.
+ * The latencies and failure rates of the simulated network and disks while no fault is active, and
+ * what a kill does to unsynced writes.
  *
  * @param networkDelay delay of a message
  * @param retransmission which messages arrive late because TCP repeats them

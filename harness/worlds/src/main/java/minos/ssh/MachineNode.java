@@ -34,7 +34,7 @@ public final class MachineNode extends RemoteNode {
 
   /**
    * Cuts the power. The next {@link #start} verifies that the machine rebooted and lost unsynced
-   * data, namely the canary files that it writes until it goes down.
+   * data. For that, the machine keeps writing canary files without fsync until it goes down.
    */
   @Override
   public synchronized void losePower() throws FaultNotInjected {

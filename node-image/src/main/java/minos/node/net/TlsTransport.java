@@ -65,7 +65,7 @@ final class TlsTransport implements Transport {
   private void writeLoop() {
     try {
       while (!closed.get()) {
-        List<Frame> frames = outbox.takeAll(TimeUnit.HOURS.toNanos(1));
+        List<Frame> frames = outbox.takeAll(/* timeoutNanos= */ TimeUnit.HOURS.toNanos(1));
         for (Frame frame : frames) {
           stream.write(frame);
         }

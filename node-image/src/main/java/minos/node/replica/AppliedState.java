@@ -76,6 +76,7 @@ final class AppliedState {
    * @return the reply to a command; empty for no-op and membership entries
    */
   Optional<Reply> apply(Entry entry, long nowNanos) {
+    // A server with a planted flaw (a deliberate bug) may carry on despite a gap.
     if (rules.stopsOnViolation() && entry.index() != lastApplied + 1) {
       throw new IllegalStateException("apply " + entry.index() + " after " + lastApplied);
     }

@@ -21,8 +21,9 @@ record CourseTestConfiguration(
    *
    * @param requests the total number of requests, spread evenly over {@code lifetime}
    * @param readFraction fraction of requests that are reads
-   * @param lifetime the seconds of load, after {@code startWait} and before {@code endWait} seconds
-   *     without load
+   * @param startWait the idle seconds before the load
+   * @param lifetime the seconds of load
+   * @param endWait the idle seconds after the load
    */
   record Load(
       int requests, double readFraction, double startWait, double lifetime, double endWait) {}

@@ -28,7 +28,8 @@ final class ReproductionCommandFinder {
   }
 
   private static boolean needsScenarioTest(String flaw) {
-    return Flaws.byId(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
+    Set<FlawVisibility> visibleTo = Flaws.byId(flaw).orElseThrow().card().shows();
+    return visibleTo.contains(FlawVisibility.SCENE);
   }
 
   /** A note on what to expect from {@link #command}. */

@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
     })
 public final class MaelstromTestCommand implements Callable<Integer> {
   private static final int DEFAULT_NODE_COUNT = 5;
+  private static final String UNICODE_DASHES = "\u2012-\u2015\u2212";
 
   private final Console console;
 
@@ -182,7 +183,8 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     addOption(runArguments, "--nodes", nodes);
     addOption(runArguments, "--time", formatMillis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
-    addOption(runArguments, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
+    String rateWithoutPointZero = Double.toString(rate).replaceFirst("\\.0$", "");
+    addOption(runArguments, "--rate", rateWithoutPointZero);
     addOption(runArguments, "--concurrency", clientCount(nodes));
     addOption(runArguments, "--latency", latencyArgument());
     addOption(runArguments, "--faults", nemesis);
@@ -212,9 +214,9 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   private void rejectUnicodeDashes() throws BadArguments {
     for (String argument : arguments) {
       BadArguments.unless(
-          !argument.matches("-?[\u2012-\u2015\u2212].*"),
+          !argument.matches("-?[" + UNICODE_DASHES + "].*"),
           "%s: begins with a dash instead of hyphens, as copied from a web page; type --%s"
-              .formatted(argument, argument.replaceFirst("^[-\u2012-\u2015\u2212]+", "")));
+              .formatted(argument, argument.replaceFirst("^[-" + UNICODE_DASHES + "]+", "")));
     }
   }
 

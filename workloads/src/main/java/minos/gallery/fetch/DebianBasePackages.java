@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The Debian packages to skip when fetching. They are needed only at install time, or every machine
- * has their programs. An unpacked store uses the machine's programs.
+ * The Debian packages to skip when fetching. Each is either needed only at install time, or has
+ * programs that a store finds on every machine anyway.
  */
 final class DebianBasePackages {
   private static final Set<String> NAMES =
@@ -58,7 +58,10 @@ final class DebianBasePackages {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The entry has Multi-Arch, since some packages depend on {@code perl:any}. */
+  /**
+   * The version is high enough for any dependency. Multi-Arch is set because some packages depend
+   * on {@code perl:any}.
+   */
   private static String statusEntry(String name) {
     return """
     Package: %s

@@ -19,8 +19,10 @@ import minos.local.LocalProgram;
  * @param progress receives the names of the files that they fetch
  */
 record RegistryClientRunner(String searchPath, StartProgress progress) {
+  /** Matches the error lines of all clients, such as "E: ..." (apt-get) and "└─ ..." (conda). */
   private static final Pattern ERROR_LINE =
       Pattern.compile("(?i)(\\[error\\]|e:|npm err|\\w*error|critical|└─).*");
+
   private static final Pattern ANSI_COLOR = Pattern.compile("\\e\\[[0-9;]*m");
 
   /**
@@ -29,8 +31,9 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
    */
   private static final Pattern PROGRESS_PREFIX =
       Pattern.compile(
-          "Get:\\d+ \\S+ \\S+ (\\S+ )?|\\[INFO\\] Downloading from \\S+ (\\S+/)?"
-              + "| *Total( download)?: |Linking ");
+          "Get:\\d+ \\S+ \\S+ (\\S+ )?" // apt-get
+              + "|\\[INFO\\] Downloading from \\S+ (\\S+/)?" // Maven
+              + "| *Total( download)?: |Linking "); // conda
 
   /** Matches error lines that are too generic to report. */
   private static final Pattern VAGUE_ERROR =
@@ -117,7 +120,10 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
     return nonBlankLines.isEmpty() ? "it printed nothing" : nonBlankLines.getLast();
   }
 
-  /** The end of a long message, since Maven names the cause last. */
+  /**
+   * Strips the decoration of an error line. Of a long line, keeps the end, since Maven names the
+   * cause last.
+   */
   private static String cause(String line) {
     String text = line.replaceFirst(" -> \\[Help .*", "").replaceFirst("^└─ ", "");
     while (text.length() > MAX_ERROR_LENGTH && text.contains(": ")) {

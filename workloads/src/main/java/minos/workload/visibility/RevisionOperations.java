@@ -18,7 +18,7 @@ import minos.run.Workload;
  * watches, as when a client reconnects.
  *
  * <p>The field {@code back} of an operation is a number of revisions into the past; a negative
- * number means the future. A choice that a list has twice is twice as likely.
+ * number means the future. The lists of choices repeat some entries to make them twice as likely.
  *
  * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs
  *     without them test a watch across a snapshot transfer
@@ -48,14 +48,14 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
 
   @Override
   public Invocation at(long number, Seed seed) {
-    int roll = seed.child("kind").below(100);
-    if (roll < 40) {
+    int percentRoll = seed.child("kind").below(100);
+    if (percentRoll < 40) {
       return invocation("txn", transaction(number, seed));
     }
-    if (roll < 45 && compacts) {
+    if (percentRoll < 45 && compacts) {
       return invocation("compact", Map.of("back", seed.pick(COMPACTION_OFFSETS)));
     }
-    return roll < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
+    return percentRoll < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
 
   private Map<String, Object> transaction(long number, Seed seed) {
@@ -66,6 +66,7 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
     List<?> put = List.of("put", key, 2 * number + 1);
     List<?> delete = List.of("delete", key);
     List<?> read = List.of("range", Map.of());
+    // Holds if the key has this version.
     List<?> condition = List.of(key, "version", (long) seed.child("version").below(3));
     return new TreeMap<>(
         seed.child("form")
@@ -119,6 +120,6 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
   }
 
   private static Invocation invocation(String f, Map<String, Object> argument) {
-    return new Invocation(f, null, argument, EXTRA_FIELDS);
+    return new Invocation(f, /* key= */ null, argument, EXTRA_FIELDS);
   }
 }

@@ -76,13 +76,13 @@ final class AddsByElement {
     if (attempt == null) {
       return Optional.of(Reason.of("which nobody ever added"));
     }
-    Integer firstAdd = firstPossibleAdd.get(element);
-    if (firstAdd == null) {
+    Integer possibleAdd = firstPossibleAdd.get(element);
+    if (possibleAdd == null) {
       return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(attempt)));
     }
-    return history.invokedAt(firstAdd) > history.completedAt(read)
+    return history.invokedAt(possibleAdd) > history.completedAt(read)
         ? Optional.of(
-            Reason.of("but it was added only later: %s").formatted(history.describe(firstAdd)))
+            Reason.of("but it was added only later: %s").formatted(history.describe(possibleAdd)))
         : Optional.empty();
   }
 }

@@ -78,10 +78,11 @@ final class ObjectStateText {
       return names.toString();
     }
     boolean showsHead = model instanceof FifoQueue || model instanceof PriorityQueue;
-    List<String> shown =
-        showsHead ? names.subList(0, SHOWN_MAX) : names.subList(omittedCount, names.size());
-    return showsHead
-        ? "[%s, ... %d more]".formatted(String.join(", ", shown), omittedCount)
-        : "[%d others, %s]".formatted(omittedCount, String.join(", ", shown));
+    if (showsHead) {
+      String head = String.join(", ", names.subList(0, SHOWN_MAX));
+      return "[%s, ... %d more]".formatted(head, omittedCount);
+    }
+    String tail = String.join(", ", names.subList(omittedCount, names.size()));
+    return "[%d others, %s]".formatted(omittedCount, tail);
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats operations and values for users, such as {@code process 3 read 2 (ops 1801-1807)}. */
 public final class OperationFormatter {
-  private static final int LISTED_MAX = 4;
+  private static final int LISTED_OPERATIONS_MAX = 4;
   private static final int DEPTH_MAX = 20;
   private static final int ELEMENTS_MAX = 24;
   private static final int LENGTH_MAX = 200;
@@ -79,7 +79,7 @@ public final class OperationFormatter {
    */
   static Reason list(List<Operation> operations) {
     List<Reason> named =
-        operations.stream().limit(LISTED_MAX).map(OperationFormatter::phrase).toList();
+        operations.stream().limit(LISTED_OPERATIONS_MAX).map(OperationFormatter::phrase).toList();
     int omittedCount = operations.size() - named.size();
     return omittedCount > 0
         ? Reason.of(Reason.join(", ", named), " and ", omittedCount, " more")
@@ -93,6 +93,7 @@ public final class OperationFormatter {
 
   /** Describes a removal that found the object empty, and the additions that contradict it. */
   static Reason explainNeverEmpty(Certificate.NeverEmpty certificate) {
+    // Only additions have an argument.
     List<Operation> additions =
         certificate.addsAndRemovals().stream()
             .filter(operation -> operation.invocation().value() != null)
@@ -174,7 +175,10 @@ public final class OperationFormatter {
                 && Objects.equals(pair.get(1), false)));
   }
 
-  /** Names the count that an addition returned, unless the result just echoes the argument. */
+  /**
+   * Formats the counter value that an addition returned, unless the result just echoes the
+   * argument.
+   */
   private static String countSuffix(Operation addition) {
     return addition.isOk()
             && addition.result() instanceof Long count

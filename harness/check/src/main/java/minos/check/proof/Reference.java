@@ -15,6 +15,7 @@ public sealed interface Reference {
   /**
    * The position printed after an operation's description, such as {@code (ops 5-6)}.
    *
+   * @param completed the index of the completion, if there is one
    * @param remark a note such as {@code aborted}; may be empty
    * @param inParentheses whether the position appears in parentheses, rather than after a comma
    */

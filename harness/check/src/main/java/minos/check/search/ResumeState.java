@@ -3,14 +3,15 @@ package minos.check.search;
 import java.util.BitSet;
 
 /**
- * A state from which a search can resume without the earlier calls. Uses call numbers, since the
- * next search may have a different bit layout.
+ * A state from which a search can resume without the earlier calls. The sets are indexed by call
+ * number, since the next search may assign its own bits to calls differently.
  *
  * @param state the id of the object's state
- * @param settled open calls that may return without being linearized later. These include a write
- *     that another write could have overwritten before anyone read it; such a write can also still
- *     take effect
- * @param linearized open or crashed calls that have taken effect and cannot do so again
+ * @param settled open calls that need no further linearization before they return. One example is a
+ *     write that may already have been overwritten unread; such a write may instead still take
+ *     effect later
+ * @param linearized calls, open or of unknown outcome, that have taken effect and cannot do so
+ *     again
  */
 public record ResumeState(int state, BitSet settled, BitSet linearized) {
 

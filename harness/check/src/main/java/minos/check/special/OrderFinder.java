@@ -8,11 +8,11 @@ public interface OrderFinder {
   Calls calls();
 
   /**
-   * Returns a linearization of the events up to a rank. Empty means that this prefix and all longer
-   * prefixes are non-linearizable.
+   * Returns a linearization of the prefix of events that ends at {@code lastRank}. Empty means that
+   * this prefix and all longer prefixes are non-linearizable.
    *
-   * <p>Calls still open at that rank may or may not have happened. Their results may later
-   * invalidate the returned order.
+   * <p>Calls still open at the end of the prefix may or may not have happened. Their results may
+   * later invalidate the returned order.
    *
    * @param lastRank the position of the prefix's last event among the object's events
    */

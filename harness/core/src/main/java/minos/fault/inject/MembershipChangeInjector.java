@@ -22,7 +22,10 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
   private final MembershipChangeRequester requester;
+
+  /** Restricts which nodes may be removed once some node has lost data. */
   private final DataLossLimit lossLimit;
+
   private boolean needsHealing;
 
   MembershipChangeInjector(
@@ -109,11 +112,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     };
   }
 
-  /**
-   * Makes all nodes members again.
-   *
-   * @param stillRemoved nodes that stay removed
-   */
+  /** Makes all nodes except {@code stillRemoved} members again. */
   FaultOutcome heal(Set<String> stillRemoved) {
     return needsHealing
         ? FaultOutcome.attempt(/* value= */ null, stillRemoved, this::readmitAllBut)

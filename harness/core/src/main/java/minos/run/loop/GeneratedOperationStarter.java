@@ -40,14 +40,16 @@ final class GeneratedOperationStarter implements OperationStarter {
     return this;
   }
 
-  /** Paces the load with the given rate, and reports each successful latency to it. */
+  /**
+   * Paces the load with the given rate, and reports the latency of each successful operation to it.
+   */
   GeneratedOperationStarter withRate(Optional<AdaptiveRate> adaptive) {
     rate = adaptive;
     return this;
   }
 
   /**
-   * Lets {@link Rereads} see all outcomes, and redirect some reads to objects written around
+   * Reports all outcomes to {@link Rereads}, which redirects some reads to objects written around
    * faults.
    */
   GeneratedOperationStarter withRereads(Optional<Rereads> newRereads) {
@@ -90,6 +92,7 @@ final class GeneratedOperationStarter implements OperationStarter {
     return queue.isEmpty();
   }
 
+  /** How long to wait before trying to start the next operation; 0 to start it now. */
   private long delayNanos(long now) {
     if (rate.isPresent() && now < rate.get().dueNanos()) {
       return rate.get().dueNanos() - now;
@@ -114,7 +117,7 @@ final class GeneratedOperationStarter implements OperationStarter {
         rereads.flatMap(it ->
             it.recordAndNextRead(invocation, completion.type(), beganNanos, recorder.nanos()));
     if (reread.isPresent() && !isExhausted()) {
-      begin(reread.get()); // A process is free: that of the completed operation.
+      begin(reread.get()); // The completed operation has just freed a process.
     }
     if (completion.type() == Op.Type.OK) {
       rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));

@@ -25,7 +25,7 @@ public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
   private static final int READS_PER_NODE_AND_ROUND = 60;
 
-  /** How long to wait for other nodes if only one node seems to answer. */
+  /** How long a node may fail before it is dropped, if at most one node has answered. */
   private static final long SHORT_WAIT_NANOS = 500_000_000;
 
   private final Map<String, NodeReads> nodes = new LinkedHashMap<>();
@@ -76,8 +76,8 @@ public final class ReadBackRounds {
    * were dropped.
    */
   public List<Invocation> takeNextRound(long nanos) {
-    boolean severalResponded = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
-    long timeoutNanos = severalResponded ? failoverNanos : SHORT_WAIT_NANOS;
+    boolean severalAnswered = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
+    long timeoutNanos = severalAnswered ? failoverNanos : SHORT_WAIT_NANOS;
     List<Invocation> round = new ArrayList<>();
     for (NodeReads node : nodes.values()) {
       if (!node.answeredLastRound && nanos - node.lastSuccessNanos > timeoutNanos) {
@@ -93,7 +93,7 @@ public final class ReadBackRounds {
   }
 
   public void onCompletion(Invocation read, Op.Type outcome, long nanos) {
-    Object nodeName = read.extra().get(Client.CONTINUE_AT);
+    Object nodeName = read.extra().get(Client.CONTINUE_AT); // set by routeTo
     NodeReads node = Objects.requireNonNull(nodes.get(nodeName));
     if (outcome == Op.Type.OK) {
       node.lastSuccessNanos = nanos;

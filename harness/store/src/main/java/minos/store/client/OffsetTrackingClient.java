@@ -55,7 +55,10 @@ public abstract class OffsetTrackingClient implements Client {
         };
   }
 
-  /** One or several requests that read from a position. */
+  /**
+   * The state of one read operation: creates each request from the current position, and collects
+   * the results.
+   */
   interface Cursor {
     Op request();
 
@@ -74,7 +77,7 @@ public abstract class OffsetTrackingClient implements Client {
         cursor.request(),
         answer -> {
           if (answer.type() == Op.Type.OK) {
-            boolean unused = cursor.addResult(answer.value());
+            boolean unusedHasNewData = cursor.addResult(answer.value());
           }
           done.accept(completion(cursor, answer));
         });

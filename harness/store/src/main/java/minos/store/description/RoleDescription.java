@@ -73,10 +73,10 @@ public record RoleDescription(
 
   /** The server settings of the version that the role's first node starts with. */
   public ServerDescription server() {
-    return versions.initialVersionOf(1).server();
+    return versions.initialVersionOf(/* number= */ 1).server();
   }
 
-  /** The number of a node within the role, from 1. */
+  /** The number of a node within the role, from 1; also 1 if the role lacks the node. */
   public int numberInRole(String node) {
     return Math.max(0, nodes().indexOf(node)) + 1;
   }
@@ -98,7 +98,7 @@ public record RoleDescription(
   }
 
   public boolean hasImage() {
-    return !services.isEmpty() || versions.initialVersionOf(1).image().isPresent();
+    return !services.isEmpty() || versions.initialVersionOf(/* number= */ 1).image().isPresent();
   }
 
   public boolean hasCommand() {
@@ -167,18 +167,18 @@ public record RoleDescription(
   }
 
   /**
-   * The location of a server of this role, if other servers reach it directly.
+   * Creates the location of a server that other servers reach directly, without a relay.
    *
    * @param number the node's number, from 1
    */
   public ServerLocation location(
       String node, int number, String address, Path data, Map<String, Integer> ports) {
-    Set<String> optional =
+    Set<String> optionalPorts =
         server().ports().stream()
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
     return new ServerLocation(
-        node, number, address, data, ports, /* relayPorts= */ ports, optional);
+        node, number, address, data, ports, /* relayPorts= */ ports, optionalPorts);
   }
 }

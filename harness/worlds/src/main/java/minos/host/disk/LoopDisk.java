@@ -16,8 +16,8 @@ import minos.time.Polling;
 
 /**
  * One node's private file system, backed by a file on the Docker host. Faults can fill it, or shut
- * it down to lose all unsynced writes. Neither needs server support. Docker mounts it only while
- * the node's container runs.
+ * it down to lose all unsynced writes. Neither fault needs the server's help. Docker mounts the
+ * file system only while the node's container runs.
  *
  * @param folder the mount point on the Docker host
  */
@@ -62,7 +62,7 @@ public record LoopDisk(Path folder) {
   public static String createFileSystem(Path imageFolder, int megabytes) throws ClusterFailed {
     String image = imageFolder.resolve(IMAGE_FILE).toString();
     runOrFail("truncate", "-s", megabytes + "M", image);
-    runOrFail("mkfs.ext4", "-q", "-m", "0", image);
+    runOrFail("mkfs.ext4", "-q", "-m", "0", image); // -m 0: reserve no blocks for root
     // Some stores need an empty folder, and Docker chowns only empty volumes to the store's user.
     runOrFail("debugfs", "-w", "-R", "rmdir lost+found", image);
     return runOrFail("losetup", "--find", "--show", image).strip();
@@ -111,7 +111,7 @@ public record LoopDisk(Path folder) {
   /**
    * Fills all free space of the file system.
    *
-   * @return the error of the next write
+   * @return the error message of the write that found the disk full
    */
   String fill() throws FaultNotInjected {
     requireMounted();

@@ -19,14 +19,14 @@ import minos.host.Host;
  */
 final class HostPacketFaults {
   private final ClusterHosts cluster;
-  private final List<Host> nodes;
+  private final List<Host> allHosts;
   private final HostRelay relay;
   private Optional<Disturbance> activeDisturbance = Optional.empty();
-  private Optional<Boolean> netemSupport = Optional.empty();
+  private Optional<Boolean> cachedHasNetem = Optional.empty();
 
   HostPacketFaults(ClusterHosts cluster) {
     this.cluster = cluster;
-    this.nodes = cluster.hosts();
+    this.allHosts = cluster.hosts();
     this.relay = new HostRelay(cluster);
   }
 
@@ -82,17 +82,18 @@ final class HostPacketFaults {
     relay.startRelay(node);
   }
 
-  /** Whether netem is available, probed once on one node. */
+  /** Whether netem, the kernel's network emulator, is available; checked once, on one node. */
   private boolean hasNetem(List<Host> liveHosts) throws FaultNotInjected {
-    if (netemSupport.isEmpty() && !liveHosts.isEmpty()) {
-      netemSupport = Optional.of(HostNetwork.hasNetem(liveHosts.getFirst()));
+    if (cachedHasNetem.isEmpty() && !liveHosts.isEmpty()) {
+      cachedHasNetem = Optional.of(HostNetwork.hasNetem(liveHosts.getFirst()));
     }
-    return netemSupport.orElse(false);
+    return cachedHasNetem.orElse(false);
   }
 
   /** Sets the rules of a node that the active disturbance affects; returns the script's output. */
   private String applyRules(Host node) throws FaultNotInjected {
-    Map<String, Long> strengths = cluster.copyToAllReachableAddresses(strengthByPeer(node, nodes));
+    Map<String, Long> strengths =
+        cluster.copyToAllReachableAddresses(strengthByPeer(node, allHosts));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }
@@ -101,7 +102,7 @@ final class HostPacketFaults {
   }
 
   private void requireKnownNodes(Disturbance disturbance) throws FaultNotInjected {
-    List<String> names = nodes.stream().map(Host::name).toList();
+    List<String> names = allHosts.stream().map(Host::name).toList();
     if (!names.containsAll(disturbance.amounts().keySet())) {
       throw new FaultNotInjected(
           "the packet fault names unknown nodes (known: " + names + "): " + disturbance);

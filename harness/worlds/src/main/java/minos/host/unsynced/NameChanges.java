@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Creates undo records for system calls that create, remove or rename paths. Backs up each affected
- * file with a hard link.
+ * Creates undo records for system calls that create, remove or rename paths, so that a simulated
+ * power loss can revert them. Backs up each affected file with a hard link.
  */
 final class NameChanges {
   private final Path backupFolder;
@@ -90,7 +90,9 @@ final class NameChanges {
     @Override
     public void releaseBackup() throws IOException {
       for (Path link : backups.values().stream().flatMap(Optional::stream).toList()) {
-        if (!Files.isSymbolicLink(link) && Files.getAttribute(link, "unix:nlink").equals(1)) {
+        boolean isLastLink =
+            !Files.isSymbolicLink(link) && Files.getAttribute(link, "unix:nlink").equals(1);
+        if (isLastLink) {
           onLastLink.accept(link);
         }
         Files.delete(link);
@@ -98,6 +100,7 @@ final class NameChanges {
     }
   }
 
+  /** A change of folders; {@code undoAction} returns whether the former state is restored. */
   private record FolderNameChange(Set<Path> paths, BooleanSupplier undoAction)
       implements MetadataChange {
     @Override

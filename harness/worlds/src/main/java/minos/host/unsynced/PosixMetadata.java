@@ -20,7 +20,10 @@ import java.util.function.Predicate;
 final class PosixMetadata implements UnsyncedMetadata {
   private final Deque<MetadataChange> changes = new ArrayDeque<>();
 
-  /** The number of recent changes that even ext4 or XFS could lose. */
+  /**
+   * How many of the newest changes a journaling file system (ext4, XFS) has not yet committed, and
+   * so could lose, too.
+   */
   private int uncommittedCount;
 
   @Override
@@ -96,12 +99,14 @@ final class PosixMetadata implements UnsyncedMetadata {
     for (MetadataChange change : changes.reversed()) {
       boolean isRename = change.paths().size() > 1;
       boolean precedesKeptRename = pinnedPaths.containsAll(change.folders());
+      // A rename must stay if a later change in its folder stays.
       boolean canUndo =
           !precedesKeptRename
               && !(isRename && foldersWithKeptChanges.containsAll(change.folders()))
               && Collections.disjoint(pinnedPaths, change.paths());
       if (canUndo && choices.drawIsLost() && change.undo()) {
         undone.add(change);
+        // A journal loses only uncommitted changes, and none that is older than a kept one.
         boolean isInJournalTail =
             undone.size() <= uncommittedCount && foldersWithKeptChanges.isEmpty();
         if (!isInJournalTail) {

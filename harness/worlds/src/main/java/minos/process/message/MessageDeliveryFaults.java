@@ -27,7 +27,7 @@ public final class MessageDeliveryFaults {
 
   private final Map<String, Long> sentCountByLink = new HashMap<>();
 
-  /** Creates a script that replays the given message faults. */
+  /** Prepares to replay the given message faults. */
   MessageDeliveryFaults(List<Mishap> faults) {
     for (Mishap fault : faults) {
       delaysByLink
@@ -45,8 +45,8 @@ public final class MessageDeliveryFaults {
   /**
    * Returns what happens to the next message from one node to another.
    *
-   * @return additional delay of each copy in nanoseconds, so an empty list for a lost message; no
-   *     list if no fault is listed for the message
+   * @return the extra delay of each delivered copy in nanoseconds; a lost message has no copies.
+   *     The Optional is empty if the message has no fault
    */
   Optional<List<Long>> nextDelays(String source, String target) {
     if (delaysByLink.isEmpty()) {

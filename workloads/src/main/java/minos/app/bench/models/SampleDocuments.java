@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Documents with put, delete and range scan; the state is their contents, 0 if absent. */
+/**
+ * Documents with put, delete and range scan; the state lists the content of each document by id, or
+ * 0 if it is absent.
+ */
 final class SampleDocuments implements SampleObject<List<Long>> {
   private static final int DOCUMENTS = 8;
 
@@ -28,7 +31,7 @@ final class SampleDocuments implements SampleObject<List<Long>> {
     return switch (random.nextInt(5)) {
       case 0, 1 -> call("put", id, random.nextLong(1, 1000));
       case 2 -> call("delete", id);
-      default -> call("read", id, random.nextLong(id, DOCUMENTS) + 1);
+      default -> call("read", id, random.nextLong(id, DOCUMENTS) + 1); // the range [id, end)
     };
   }
 
@@ -37,7 +40,7 @@ final class SampleDocuments implements SampleObject<List<Long>> {
     int id = arguments.getFirst().intValue();
     return switch (f) {
       case "put" -> new Effect<>(withElement(state, id, arguments.getLast()), /* result= */ true);
-      case "delete" -> new Effect<>(withElement(state, id, 0), state.get(id) != 0);
+      case "delete" -> new Effect<>(withElement(state, id, 0), /* result= */ state.get(id) != 0);
       default -> new Effect<>(state, state.subList(id, arguments.getLast().intValue()));
     };
   }

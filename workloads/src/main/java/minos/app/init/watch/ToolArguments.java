@@ -1,5 +1,6 @@
 package minos.app.init.watch;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -10,8 +11,8 @@ import minos.local.LocalProgram;
 /** A cursor over the arguments of a {@code curl} or {@code grpcurl} command. */
 final class ToolArguments {
   /**
-   * Matches an unquoted URL, which is common in READMEs. A shell would end the command at its
-   * {@code &}.
+   * Matches an unquoted URL with a port, such as {@code localhost:8001/set?k=1&v=2}, as is common
+   * in READMEs. A shell would end the command at its {@code &}.
    */
   private static final Pattern UNQUOTED_URL = Pattern.compile(" [\\w:/.]+:\\d+/[^\\s'\"]*");
 
@@ -36,12 +37,9 @@ final class ToolArguments {
         grpcurl() { curl "$@"; }
         """
             + escaped;
+    Duration timeout = WatchedCluster.QUIET_PERIOD;
     return new ToolArguments(
-        List.of(
-            LocalProgram.of("bash", "-c", script)
-                .run(WatchedCluster.QUIET_PERIOD)
-                .output()
-                .split("\0")));
+        List.of(LocalProgram.of("bash", "-c", script).run(timeout).output().split("\0")));
   }
 
   boolean hasNext() {

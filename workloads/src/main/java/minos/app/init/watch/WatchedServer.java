@@ -16,6 +16,10 @@ import java.util.Set;
  */
 record WatchedServer(
     List<String> variables, List<String> commandLine, Path folder, List<Integer> ports) {
+  /** Matches {@code src/node.py}, but not an option or a class path: no leading "-", and no ":". */
+  private static final String SCRIPT_OR_JAR = "[^-:][^:]*\\.(py|js|ts|jar|rb|go)";
+
+  private static final String FOLDER_OR_DIGIT = ".*/|\\d";
 
   /**
    * Sorts likely peer ports (ports that other servers connect to) to the end. Uses the same order
@@ -29,9 +33,10 @@ record WatchedServer(
   }
 
   private WatchedServer withPortsLast(List<Integer> peerPortIndexes) {
-    Comparator<Integer> order =
+    Comparator<Integer> peerPortsLast =
         Comparator.comparing(port -> peerPortIndexes.contains(ports.indexOf(port)));
-    return new WatchedServer(variables, commandLine, folder, ports.stream().sorted(order).toList());
+    return new WatchedServer(
+        variables, commandLine, folder, ports.stream().sorted(peerPortsLast).toList());
   }
 
   /**
@@ -46,9 +51,9 @@ record WatchedServer(
   private String program() {
     String file =
         commandLine.stream()
-            .filter(word -> word.matches("[^-:][^:]*\\.(py|js|ts|jar|rb|go)"))
+            .filter(word -> word.matches(SCRIPT_OR_JAR))
             .findFirst()
             .orElse(commandLine.getFirst());
-    return file.replaceAll(".*/|\\d", "");
+    return file.replaceAll(FOLDER_OR_DIGIT, "");
   }
 }

@@ -25,7 +25,8 @@ record KafkaSteps(ObjectHistory history) {
   /**
    * A message that an operation sent or polled.
    *
-   * @param offset empty for a send that got no answer
+   * @param log the name of the log, which Kafka calls a topic partition
+   * @param offset empty for a send that returned no offset
    */
   record Message(int operation, boolean isSend, String log, OptionalLong offset, String payload) {
     long knownOffset() {

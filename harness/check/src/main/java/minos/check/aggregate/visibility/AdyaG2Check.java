@@ -27,7 +27,8 @@ public final class AdyaG2Check {
             .operations()
             .anyMatch(op -> history.columns().keyAt(history.columns().key(op)) == null);
     if (lacksKeys) {
-      // One malformed operation keeps the whole history from being split by keys. Report it.
+      // A history is split by key only if every value is a [key, value] pair. Report the first
+      // operation whose value is not.
       int malformed =
           history
               .operations()

@@ -11,8 +11,9 @@ import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code causal}. Clients take turns reading a register, initially 0, and
- * writing 1, 2 and so on. Each operation reports the store's {@code position} afterward. The next
- * operation's {@code link} must equal that position.
+ * writing 1, 2 and so on. Each operation returns a {@code position}, the store's logical time after
+ * it. The next operation names the position that it follows as its {@code link}, and the two must
+ * be equal.
  */
 public final class CausalRegisterCheck {
   public static final String POSITION = "position";

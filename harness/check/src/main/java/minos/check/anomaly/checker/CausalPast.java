@@ -10,9 +10,11 @@ import minos.check.anomaly.transaction.Transactions;
  *
  * <p>A transaction sees a prefix of each process's transactions, so a vector clock would describe
  * its past. To avoid storing vector clocks, this class computes one component at a time, in one
- * pass per process. A pass runs from the process's first write to the last read of any key it
- * wrote. The "current process" is that of the pass. A step is one read or write of a transaction,
- * and the source of a read is the transaction that wrote its value.
+ * pass per process. A pass scans the transactions in causal order, from the process's first write
+ * to the last read of any key it wrote.
+ *
+ * <p>The "current process" is the one whose pass is running. A step is one read or write of a
+ * transaction, and the source of a read is the transaction that wrote its value.
  */
 final class CausalPast {
   private static final int NO_TRANSACTION = -1;
@@ -36,7 +38,8 @@ final class CausalPast {
   private final int[] lastSeen;
 
   /**
-   * Like {@link #lastSeen}, per list version: reading a version makes all its appenders visible.
+   * Like {@link #lastSeen}, for each version of a list (its state after one append). The reader of
+   * a version sees all transactions that appended to the list up to then.
    */
   private final int[] lastSeenByVersion;
 
@@ -91,8 +94,9 @@ final class CausalPast {
   }
 
   /**
-   * Calls the visitor with each read and the process's last write to that key that the reader sees.
-   * Skips the write if the read's source had already seen it.
+   * Runs the pass of one process. For each read, finds the process's last write to the same key
+   * that the reader sees, and passes both to the visitor. Skips the write if the read's source had
+   * already seen it.
    *
    * @param lastTxn the last transaction of the process
    */
@@ -110,7 +114,7 @@ final class CausalPast {
       int lastSeenTxn = computeLastSeen(transaction);
       lastSeen[transaction] =
           transactions.process(transaction) == process ? transaction : lastSeenTxn;
-      visit(transaction, lastSeenTxn, visitor);
+      visitReadsAndRecordAppends(transaction, lastSeenTxn, visitor);
     }
     for (int position = begin; position < end; position++) {
       clearLastSeen(order[position]);
@@ -179,12 +183,13 @@ final class CausalPast {
     if (source < 0) {
       return NO_TRANSACTION;
     }
+    // The version of a read is one past the last append that it saw.
     return transactions.hasListValues()
         ? lastSeenByVersion[readSources.version(read) - 1]
         : lastSeen[source];
   }
 
-  private void visit(int transaction, int lastSeenTxn, Visitor visitor) {
+  private void visitReadsAndRecordAppends(int transaction, int lastSeenTxn, Visitor visitor) {
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int key = steps.key(step);
       boolean readsWrittenKey = readSources.source(step) != ReadSources.NONE && writeEnds[key] > 0;

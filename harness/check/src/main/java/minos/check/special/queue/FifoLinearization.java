@@ -23,10 +23,11 @@ import minos.check.special.ValueLifetimes;
  *   <li>Let each call take effect as early as this order and real time allow.
  * </ol>
  *
- * <p>As in {@link ValueLifetimes}, a put is an enqueue and a take is a dequeue.
+ * <p>As in {@link ValueLifetimes}, a put is an enqueue and a take is a dequeue. An empty take found
+ * the queue empty.
  */
 final class FifoLinearization {
-  private static final int NONE = SpecializedAlgorithm.NO_CALL;
+  private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
 
   private final FifoMatch match;
   private final ValueLifetimes lifetimes;
@@ -42,8 +43,9 @@ final class FifoLinearization {
   }
 
   int[] order() {
-    int[] lastEmpty = match.lastEmptyMoments();
-    IntUnaryOperator momentOfEmptyTake = call -> lastEmpty[lifetimes.returnedAt(call) - 1];
+    int[] lastEmptyMomentUpTo = match.lastEmptyMoments();
+    IntUnaryOperator momentOfEmptyTake =
+        call -> lastEmptyMomentUpTo[lifetimes.returnedAt(call) - 1];
     int[] values =
         sorted(lifetimes.valuesWhere(lifetimes::hasCompletedCall), lifetimes::earliestTake);
     int next = 0;
@@ -65,9 +67,9 @@ final class FifoLinearization {
   /** Adds the calls of the values between two consecutive empty dequeues. */
   private void addValues(int[] values) {
     int[] dequeued =
-        IntStream.of(values).filter(value -> lifetimes.takeCall(value) != NONE).toArray();
+        IntStream.of(values).filter(value -> lifetimes.takeCall(value) != NO_CALL).toArray();
     int[] neverDequeued =
-        IntStream.of(values).filter(value -> lifetimes.takeCall(value) == NONE).toArray();
+        IntStream.of(values).filter(value -> lifetimes.takeCall(value) == NO_CALL).toArray();
     int[] queueOrder =
         IntStream.concat(
                 IntStream.of(dequeueOrder(dequeued)),
@@ -148,8 +150,9 @@ final class FifoLinearization {
   }
 
   /**
-   * Marks the values whose call began by {@code firstEnd}. A value is ready once both its enqueue
-   * and its dequeue are marked. Returns the index of the first value that is still unmarked.
+   * Marks one call (the enqueue or the dequeue, according to {@code began}) of each value, if that
+   * call began by {@code firstEnd}. A value is ready once both its enqueue and its dequeue are
+   * marked. Returns the index in {@code values} at which to continue.
    */
   private static int markReady(
       int[] values,

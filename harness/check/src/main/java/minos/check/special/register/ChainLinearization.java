@@ -39,7 +39,8 @@ final class ChainLinearization {
   private record ChainCalls(int firstReturn, int lastInvocation, List<Integer> calls) {
     /**
      * The start of the chain's zone. A backward zone that starts inside a forward zone sorts right
-     * after it. That is legal, since its calls are still open when the forward zone ends.
+     * after that forward zone. This is legal, since the calls of the backward zone are still open
+     * when the forward zone ends.
      */
     int sortKey() {
       return Math.min(firstReturn, lastInvocation);
@@ -49,14 +50,15 @@ final class ChainLinearization {
   /**
    * Groups the reads by value.
    *
-   * @param valueCount the number of values
+   * @param expected for each call, the value that it observed, or {@code ANY} for none
+   * @param written for each call, the value that it wrote, or {@code ANY} for none
    * @param lastRank the position of the last event to consider
    */
   ChainLinearization(Calls calls, int[] expected, int[] written, int valueCount, int lastRank) {
     this.calls = calls;
     IntPredicate isCompletedRead =
         call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= lastRank;
-    // Group -1 leaves a call out.
+    // A call with group -1, which is also ANY, belongs to no group.
     readers =
         Indices.grouped(
             expected.length, valueCount, call -> isCompletedRead.test(call) ? expected[call] : -1);

@@ -15,12 +15,12 @@ import minos.check.special.SpecializedAlgorithm;
  * Golab, Li and Shah, 2011; extended to compare-and-set and unknown outcomes).
  *
  * <p>Compare-and-set links values into chains; see {@link ValueChainBuilder}. A chain's calls are
- * adjacent in any linearization. Let L be a chain's first return, and E its last invocation.
+ * adjacent in any linearization. Let R be a chain's first return, and I its last invocation.
  *
  * <ul>
- *   <li>If L &lt; E, then [L, E] is a <em>forward zone</em>: the register holds the chain's values
+ *   <li>If R &lt; I, then [R, I] is a <em>forward zone</em>: the register holds the chain's values
  *       throughout.
- *   <li>Otherwise [E, L] is a <em>backward zone</em>: the whole chain can take effect at any one
+ *   <li>Otherwise [I, R] is a <em>backward zone</em>: the whole chain can take effect at any one
  *       moment in it.
  * </ul>
  *
@@ -52,14 +52,14 @@ public final class ZoneCheck {
 
   /** Returns calls that contradict each other; empty if the calls are linearizable. */
   public Optional<BitSet> contradiction() {
-    // After all events, but before the "return" of a call of unknown outcome.
+    // Include all real events, but not the "return" at NEVER of a call of unknown outcome.
     return contradiction(Calls.NEVER - 1);
   }
 
   /**
-   * Returns calls that contradict each other up to an event; later events are ignored.
+   * Returns calls that contradict each other within a prefix of the object's events.
    *
-   * @param lastRank the event's position (rank) among the object's events
+   * @param lastRank the position (rank) of the prefix's last event
    */
   Optional<BitSet> contradiction(int lastRank) {
     return readsFrom
@@ -100,9 +100,9 @@ public final class ZoneCheck {
   }
 
   /**
-   * A linearization up to an event; requires that there is no contradiction.
+   * A linearization of a prefix of the events, which must have no contradiction.
    *
-   * @param lastRank the rank of the event
+   * @param lastRank the position of the prefix's last event
    */
   public int[] order(int lastRank) {
     if (contradiction(lastRank).isPresent()) {
@@ -191,8 +191,9 @@ public final class ZoneCheck {
 
   private boolean isOpenUnreadWrite(int call) {
     int value = readsFrom.written[call];
-    // It returns after the last event considered, for which readsFrom reports NEVER.
+    // returnedAt is also NEVER for a call that returns only after the checked prefix.
     boolean isOpen = readsFrom.returnedAt(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
-    return value != RegisterTransitions.ANY && isOpen && readsFrom.provingRead[value] == NONE;
+    boolean writes = value != RegisterTransitions.ANY;
+    return writes && isOpen && readsFrom.provingRead[value] == NONE;
   }
 }

@@ -57,10 +57,7 @@ final class CsvRowReader {
     return lastRowLacksNewline;
   }
 
-  /**
-   * Whether the file ends on the line on which the last row began, so that the row may be
-   * truncated.
-   */
+  /** Whether the last row may be truncated: the file ends within its first line. */
   boolean isTruncated() throws IOException {
     return in.peek() == TextInput.END && in.line() == line;
   }

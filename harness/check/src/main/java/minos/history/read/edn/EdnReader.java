@@ -157,7 +157,7 @@ public final class EdnReader {
       return new UnsupportedForm(
           "#" + tokens.readAngleBracketed(), line, column, "an object that cannot be read");
     }
-    if (in.peek() == '#') {
+    if (in.peek() == '#') { // ##Inf, ##-Inf or ##NaN
       String word = "#" + tokens.readWord();
       return new UnsupportedForm(word, line, column, word + " is not a valid number");
     }
@@ -170,12 +170,13 @@ public final class EdnReader {
     depth--;
     // Clojure prints a Java object as #object[class hex-address string]. The address is not a valid
     // EDN number, so it is kept as a string.
-    return isObject
-            && tagged instanceof List<?> parts
-            && parts.size() == 3
-            && parts.get(1) instanceof UnsupportedForm address
-        ? Arrays.asList(parts.getFirst(), address.text(), parts.getLast())
-        : tagged;
+    if (isObject
+        && tagged instanceof List<?> parts
+        && parts.size() == 3
+        && parts.get(1) instanceof UnsupportedForm address) {
+      return Arrays.asList(parts.getFirst(), address.text(), parts.getLast());
+    }
+    return tagged;
   }
 
   private @Nullable Object readAtom() throws IOException, MalformedHistoryException {
@@ -222,7 +223,7 @@ public final class EdnReader {
     if (text.endsWith("M")) {
       return parseExactDecimal(text.substring(0, text.length() - 1));
     }
-    for (int i = 1; i < text.length(); i++) {
+    for (int i = 1; i < text.length(); i++) { // index 0 holds a digit or the sign
       if (!isDigit(text.charAt(i))) {
         return parseFinite(text);
       }
