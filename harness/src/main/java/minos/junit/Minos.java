@@ -62,7 +62,7 @@ public final class Minos {
             }));
       }
       for (Future<?> each : all) {
-        Object unused = each.get();
+        Object unused = each.get(); // waits, and rethrows
       }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof Exception thrown ? thrown : e;

@@ -27,8 +27,8 @@ import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 
 /**
- * Executes a candidate of shrinking, a schedule of operations and faults, as a normal run, but
- * keeps its files only if it fails.
+ * Executes a candidate (a reduced schedule of operations and faults) as a normal run, but keeps its
+ * files only if it fails.
  */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
   private final Context context;
@@ -150,8 +150,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   /**
    * Returns the times at which a finding outside the history became visible.
    *
-   * @param wrongBallastNanos the times of the contradicting responses to the ballast, the
-   *     background load that the history does not record
+   * @param wrongBallastNanos the times of the ballast operations that contradict each other;
+   *     ballast is background load that the history does not record
    */
   static List<Long> findingNanos(Finding finding, List<Long> wrongBallastNanos) {
     return finding.check() == RunCheck.BALLAST

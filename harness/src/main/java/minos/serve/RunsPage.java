@@ -14,22 +14,21 @@ final class RunsPage {
   private static final int RUNS_PER_PAGE = 1_000;
   private static final int TIMESTAMP_CHARS = "2026-11-20 14:30:59".length();
 
-  /** Headings and their sort keys. */
-  private static final Map<String, String> HEADINGS = new LinkedHashMap<>();
+  private static final Map<String, String> SORT_KEY_BY_HEADING = new LinkedHashMap<>();
 
   static {
-    HEADINGS.put("verdict", "verdict");
-    HEADINGS.put("test", "test");
-    HEADINGS.put("in", "in");
-    HEADINGS.put("started (UTC)", "started");
-    HEADINGS.put("seed", "seed");
-    HEADINGS.put("faults", "faults");
-    HEADINGS.put("flaws", "flaws");
-    HEADINGS.put("ops", "ops");
-    HEADINGS.put("available", "availability");
-    HEADINGS.put("p99", "p99");
-    HEADINGS.put("recovery", "recovery");
-    HEADINGS.put("why", "rule");
+    SORT_KEY_BY_HEADING.put("verdict", "verdict");
+    SORT_KEY_BY_HEADING.put("test", "test");
+    SORT_KEY_BY_HEADING.put("in", "in");
+    SORT_KEY_BY_HEADING.put("started (UTC)", "started");
+    SORT_KEY_BY_HEADING.put("seed", "seed");
+    SORT_KEY_BY_HEADING.put("faults", "faults");
+    SORT_KEY_BY_HEADING.put("flaws", "flaws");
+    SORT_KEY_BY_HEADING.put("ops", "ops");
+    SORT_KEY_BY_HEADING.put("available", "availability");
+    SORT_KEY_BY_HEADING.put("p99", "p99");
+    SORT_KEY_BY_HEADING.put("recovery", "recovery");
+    SORT_KEY_BY_HEADING.put("why", "rule");
   }
 
   private RunsPage() {}
@@ -79,7 +78,7 @@ final class RunsPage {
   private static void writeHeadings(MarkupWriter markup, QueryString query) {
     // The radio buttons in columns a and b select the two runs to compare.
     markup.open("tr").textTag("th", "a").textTag("th", "b");
-    HEADINGS.forEach((heading, sort) -> {
+    SORT_KEY_BY_HEADING.forEach((heading, sort) -> {
       String descending = "-" + sort;
       String nextSort = query.getString("sort").equals(descending) ? sort : descending;
       markup

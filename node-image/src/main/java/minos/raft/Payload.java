@@ -10,6 +10,7 @@ import java.util.HexFormat;
 @SuppressWarnings("ArrayRecordComponent") // equality is defined below
 public record Payload(byte[] bytes) {
   public static final Payload EMPTY = new Payload(new byte[0]);
+  private static final int PRINTED_BYTES_MAX = 16;
 
   public int size() {
     return bytes.length;
@@ -27,6 +28,6 @@ public record Payload(byte[] bytes) {
 
   @Override
   public String toString() {
-    return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 16));
+    return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, PRINTED_BYTES_MAX));
   }
 }

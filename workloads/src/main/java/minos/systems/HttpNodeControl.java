@@ -32,6 +32,7 @@ record HttpNodeControl(String node, NodeHttp http) implements NodeControl {
     }
   }
 
+  /** Makes the node execute a fault command, and returns the resulting state of its faults. */
   @Override
   public Report obey(String command) throws FaultNotInjected {
     JsonNode json = post(command);

@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdStore implements Model<EtcdStore.State> {
   private static final long NO_LEASE = 0;
 
+  // The positions within each entry that a range returns as "found".
+  private static final int KEY = 0;
+  private static final int VALUE = 1;
+  private static final int MOD_REVISION = 2;
+  private static final int VERSION = 3;
+
   /**
    * The state of the store.
    *
@@ -99,8 +105,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   /**
-   * Whether the call's result matches this state. For a read, pass the state at its {@code "at"}
-   * revision.
+   * Whether the call's result matches this state. For a read of an earlier revision, pass the state
+   * at that revision.
    */
   public boolean resultMatches(State state, Call call) {
     return call.f().equals("range")
@@ -118,13 +124,13 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     }
     Map<String, Entry> entries = new TreeMap<>();
     for (Object each : asList(result(call).get("found"))) {
-      List<?> reported = asList(each); // [key, value, mod revision, version]
+      List<?> reported = asList(each);
       entries.put(
-          asString(elementAt(reported, 0)),
+          asString(elementAt(reported, KEY)),
           new Entry(
-              Objects.requireNonNullElse(elementAt(reported, 1), ""),
-              asLong(elementAt(reported, 2)),
-              asLong(elementAt(reported, 3)),
+              Objects.requireNonNullElse(elementAt(reported, VALUE), ""),
+              asLong(elementAt(reported, MOD_REVISION)),
+              asLong(elementAt(reported, VERSION)),
               NO_LEASE));
     }
     return Optional.of(entries);
@@ -187,11 +193,11 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   /** Whether a reported {@code [key, value, mod revision, version]} matches the actual entry. */
   private static boolean entryMatches(List<?> reported, Map.Entry<String, Entry> actual) {
     Entry entry = actual.getValue();
-    Object value = elementAt(reported, 1);
-    return actual.getKey().equals(elementAt(reported, 0))
+    Object value = elementAt(reported, VALUE);
+    return actual.getKey().equals(elementAt(reported, KEY))
         && (value == null || entry.value().equals(value))
-        && matchesIfReported(elementAt(reported, 2), entry.revision())
-        && matchesIfReported(elementAt(reported, 3), entry.version());
+        && matchesIfReported(elementAt(reported, MOD_REVISION), entry.revision())
+        && matchesIfReported(elementAt(reported, VERSION), entry.version());
   }
 
   private static Optional<State> stepTxn(State state, Call call) {

@@ -105,7 +105,7 @@ public final class Models {
         new ModelWithSummary(new Stack(), "a stack with push and pop, the newest value first"));
   }
 
-  /** Whether the model accepts this initial value. */
+  /** Whether the model can begin with this initial value; every model accepts null. */
   public static boolean begins(Model<?> model, @Nullable Object initial) {
     return switch (model) {
       case OneValue register -> true;

@@ -44,7 +44,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   /** The names of all operations for messages: {@code read and write}. */
   abstract String operationNames();
 
-  /** Whether a read of null means that the value was nil; otherwise it matches any value. */
+  /** Whether a read of null means that the value was nil. If not, such a read matches any value. */
   public final boolean nilIsFound() {
     return nilReads == NilReads.ABSENT;
   }
@@ -69,6 +69,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     };
   }
 
+  /** The outer Optional is empty if the call is illegal; the inner one if the new value is nil. */
   @Override
   public final Optional<Optional<Object>> step(Optional<Object> state, Call call) {
     Access access = access(call).orElse(null);

@@ -15,7 +15,8 @@ import minos.recorded.infer.UnusedInput;
  * An externally recorded history. Its verdict becomes unknown if too few operations succeeded, or
  * if a guessed model or skipped line could change it.
  *
- * @param missingEvents the events lost with skipped lines
+ * @param missingEvents the invocations and completions that were lost when lines of the file were
+ *     skipped
  */
 public record RecordedHistory(Columns columns, MissingEventCounts missingEvents) {
   /** Rejects a history whose values are all nil, since it would pass trivially. */
@@ -30,7 +31,8 @@ public record RecordedHistory(Columns columns, MissingEventCounts missingEvents)
    * Checks the history, and makes the verdict unknown if it cannot be trusted.
    *
    * @param choices one checker per fitting model, the most likely first
-   * @param needsCompletions whether a missing completion can make a user-selected check fail
+   * @param needsCompletions whether the user selected a check that could report a false violation
+   *     if a completion is missing
    */
   public <E extends Exception> AmbiguousModelCheck.Result check(
       List<ChosenChecker> choices,

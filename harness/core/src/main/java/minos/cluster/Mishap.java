@@ -17,7 +17,9 @@ public record Mishap(String source, String target, long number, List<Long> lateM
   private static final Pattern LABEL_PATTERN =
       Pattern.compile("(?<source>\\S+) to (?<target>\\S+), (?<number>\\d{1,18}): (?<effect>.+)");
 
+  /** Matches {@code lost}, {@code 5200 us} or {@code 0 us and 5200 us}. */
   private static final String EFFECT_REGEX = "lost|\\d{1,18} us( and \\d{1,18} us)*";
+
   private static final String LOST = "lost";
   private static final String UNIT = " us";
   private static final String DELAY_SEPARATOR = " and ";
@@ -29,7 +31,7 @@ public record Mishap(String source, String target, long number, List<Long> lateM
   /**
    * Parses the output of {@link #label}.
    *
-   * @throws IllegalArgumentException with one clear line if it is not a mishap
+   * @throws IllegalArgumentException with one clear line if the text is malformed
    */
   public static Mishap parse(String text) {
     Matcher parts = LABEL_PATTERN.matcher(text);

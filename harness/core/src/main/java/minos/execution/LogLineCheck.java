@@ -41,8 +41,8 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
   private static final long LOG_DELAY_NANOS = 500_000_000;
 
   /**
-   * For how many lines to compute a signature, by which lines about the same error are grouped.
-   * That is slow, and millions of lines may match.
+   * The most lines that get a signature, the key that groups lines about the same error. Computing
+   * one is slow, and millions of lines may match.
    */
   private static final int SIGNATURE_LINES_MAX = 100_000;
 

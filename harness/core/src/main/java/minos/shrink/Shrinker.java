@@ -25,7 +25,7 @@ import minos.fault.schedule.FaultScript;
 public final class Shrinker {
   private static final int SEEDS_GROWTH_FACTOR = 4;
 
-  /** The number of seeds that are worth trying for a candidate. */
+  /** The most seeds that are worth trying for a candidate. */
   private static final int SEEDS_MAX = 64;
 
   /** The fewest seeds for a candidate that removes much, since it is worth more tries. */
@@ -37,7 +37,7 @@ public final class Shrinker {
   private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
   private static final int NODES_MIN = 1;
 
-  /** Limits the candidates per minor step, such as merging clients, in real runs. */
+  /** In real runs, the most candidates for one small reduction, such as merging two clients. */
   private static final int REAL_CANDIDATES_MAX = 3;
 
   private final Trials trials;
@@ -178,12 +178,14 @@ public final class Shrinker {
 
   /**
    * Removes faults from a schedule with a generated load. Tries small and large removals in one
-   * batch, since the first failing run ends the batch long before the passing runs would.
+   * batch, since a failing run ends the batch early, while a batch of passing runs takes its full
+   * time.
    */
   private void reduceFaultsUnderGeneratedLoad() {
     boolean madeProgress = true;
     while (madeProgress && !current.faults().isEmpty()) {
       List<FaultScript.Entry> all = current.faults();
+      // Each candidate omits one half, one quarter, or a single fault.
       List<RunSchedule> candidates =
           IntStream.of(2, 4, all.size())
               .mapToObj(parts -> DeltaDebugging.complements(all, Math.min(parts, all.size())))
@@ -195,7 +197,7 @@ public final class Shrinker {
     }
   }
 
-  /** Applies small reductions until no candidate fails. */
+  /** Applies small reductions as long as some candidate still reproduces the failure. */
   private void reduceRepeatedly(
       String description, Function<RunSchedule, Stream<RunSchedule>> candidatesOf) {
     long candidatesMax = trials.areRunsCheap() ? Long.MAX_VALUE : REAL_CANDIDATES_MAX;
@@ -263,20 +265,20 @@ public final class Shrinker {
   }
 
   private Stream<RunSchedule> withFewerNodes(RunSchedule schedule) {
-    List<String> names =
+    List<String> removableNodes =
         isNodeCountFixed || schedule.nodeCount() <= NODES_MIN ? List.of() : schedule.nodeNames();
     List<List<String>> removals = new ArrayList<>();
-    boolean canRemovePair = names.size() - 2 >= NODES_MIN;
+    boolean canRemovePair = removableNodes.size() - 2 >= NODES_MIN;
     if (canRemovePair) {
-      for (String node : names) {
-        names.stream()
+      for (String node : removableNodes) {
+        removableNodes.stream()
             .filter(other -> other.compareTo(node) > 0)
             .forEach(other -> removals.add(List.of(node, other)));
       }
     }
-    names.forEach(node -> removals.add(List.of(node)));
+    removableNodes.forEach(node -> removals.add(List.of(node)));
     return (trials.areRunsCheap() ? removals : likelyRemovals(removals))
-        .stream().map(removed -> new NodeRemoval(names, removed).applyTo(schedule));
+        .stream().map(removed -> new NodeRemoval(removableNodes, removed).applyTo(schedule));
   }
 
   /**
@@ -304,7 +306,9 @@ public final class Shrinker {
                 .map(other -> schedule.mergingClients(client, other)));
   }
 
-  /** Shortens the gaps between events, longest first. Tries a tenth of each gap, then half. */
+  /**
+   * Shortens the gaps between events, longest first. Tries cutting each to a tenth, then to half.
+   */
   private Stream<RunSchedule> withShorterGaps(RunSchedule schedule) {
     List<Long> eventTimes = new ArrayList<>(schedule.sortedEventTimes());
     eventTimes.addFirst(0L);
@@ -334,7 +338,7 @@ public final class Shrinker {
         candidates.stream().map(it -> new Reduction(description, it)).toList(), seedsPerCandidate);
   }
 
-  /** Makes a failing candidate the current schedule, and returns its index. */
+  /** Makes a failing candidate the current schedule, and returns its index; empty if none fails. */
   private OptionalInt tryReductions(List<Reduction> candidates, int seedsPerCandidate) {
     Trials.Failure failure = trials.findFailing(candidates, seedsPerCandidate).orElse(null);
     if (failure == null) {

@@ -102,13 +102,13 @@ record CheckResultPrinter(
   }
 
   /** Prints why a history could not be checked, and returns the given exit code. */
-  int printFailure(String name, Exception failure, int code) {
+  int printFailure(String name, Exception failure, int exitCode) {
     String why = String.valueOf(failure.getMessage());
     console.complain(why);
     if (printsJson) {
       console.print(VerdictJson.unreadableLine(name, why));
     }
-    return code;
+    return exitCode;
   }
 
   int printDisagreement(String name, HistoryChecker.CheckersDisagree failure) {

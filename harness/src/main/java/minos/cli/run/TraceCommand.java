@@ -78,9 +78,9 @@ public final class TraceCommand implements Callable<Integer> {
     TraceWindow window = TraceWriter.selectWindow(recorded, startNanos, chosenEndNanos);
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunTrace trace = buildTrace(recorded, window, status);
-    long end = chosenEndNanos.orElse(trace.endNanos());
-    BadArguments.unless(end > startNanos, "--from must be before the end of the run");
-    int omittedLines = TraceWriter.write(recorded, trace, startNanos, end);
+    long shownEndNanos = chosenEndNanos.orElse(trace.endNanos());
+    BadArguments.unless(shownEndNanos > startNanos, "--from must be before the end of the run");
+    int omittedLines = TraceWriter.write(recorded, trace, startNanos, shownEndNanos);
     status.clear();
     if (omittedLines > 0) {
       console.say(

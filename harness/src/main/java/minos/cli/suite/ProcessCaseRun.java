@@ -23,7 +23,7 @@ final class ProcessCaseRun implements CaseRun {
   private final SuiteCase testCase;
   private final List<String> moreArguments;
   private final Path results;
-  private final String engine;
+  private final String dockerHost;
   private final Path log;
   private final RealTime clock = new RealTime();
   private volatile Optional<Process> child = Optional.empty();
@@ -33,15 +33,15 @@ final class ProcessCaseRun implements CaseRun {
    * Prepares the run.
    *
    * @param moreArguments arguments for {@code minos run}, in addition to the case's own
-   * @param engine the Docker engine to use
+   * @param dockerHost the Docker engine to use
    * @param log the file for the process's output; deleted if the run is valid
    */
   ProcessCaseRun(
-      SuiteCase testCase, List<String> moreArguments, Path results, String engine, Path log) {
+      SuiteCase testCase, List<String> moreArguments, Path results, String dockerHost, Path log) {
     this.testCase = testCase;
     this.moreArguments = moreArguments;
     this.results = results;
-    this.engine = engine;
+    this.dockerHost = dockerHost;
     this.log = log;
   }
 
@@ -96,7 +96,7 @@ final class ProcessCaseRun implements CaseRun {
             .redirectOutput(log.toFile());
     // The suite writes GitHub's annotations itself, so the child must not.
     builder.environment().remove("GITHUB_ACTIONS");
-    builder.environment().put("DOCKER_HOST", engine);
+    builder.environment().put("DOCKER_HOST", dockerHost);
     return builder.start();
   }
 

@@ -27,21 +27,21 @@ import minos.suite.finding.TrackedFinding;
 /**
  * Matches failures to findings (tracked bugs) and their quarantines. A finding is identified by its
  * symptom and its trigger, the fault groups (such as kills or network faults) that cause it. Until
- * shrinking has found the trigger, its key is <em>provisional</em>. Answers may change until all of
- * the suite's runs are added. Not thread-safe.
+ * shrinking has found the trigger, its key is <em>provisional</em>. An occurrence is one failure in
+ * one run. Matches may change until all of the suite's runs are added. Not thread-safe.
  */
 public final class FindingMatcher {
   /** The maximum number of fault groups in a guessed trigger. */
   private static final int GUESSED_GROUPS_MAX = 3;
 
   private final FindingMemory pastFindings;
-  private final List<Quarantine> quarantine;
+  private final List<Quarantine> quarantines;
   private final LocalDate today;
 
   /** The fingerprint of each known finding, of earlier suite runs and of this one. */
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
-  // The replays and shrinks of this suite run only.
+  // These two maps cover only the current suite run.
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Map<FindingKey, Occurrence> shrunkOccurrences = new HashMap<>();
 
@@ -56,7 +56,7 @@ public final class FindingMatcher {
   public FindingMatcher(FindingMemory pastFindings, SuiteReport report) {
     // A resumed or re-merged night must not see its own counts as past ones.
     this.pastFindings = pastFindings.without(report.night());
-    this.quarantine = report.findingSummary().quarantine();
+    this.quarantines = report.findingSummary().quarantine();
     this.today = report.night().date();
     pastFindings.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
     report.cases().forEach(each -> each.attempts().forEach(run -> add(each.testCase(), run)));
@@ -79,18 +79,19 @@ public final class FindingMatcher {
   }
 
   public void add(Occurrence occurrence) {
-    register(occurrence.key());
+    assignFingerprint(occurrence.key());
     if (occurrence.scenario().isPresent()) {
       shrunkOccurrences.put(occurrence.key(), occurrence);
     }
-    if (occurrence.key().isProvisional() && !quarantine.isEmpty()) {
+    if (occurrence.key().isProvisional() && !quarantines.isEmpty()) {
       guessQuarantinedKey(occurrence);
     }
   }
 
-  private void register(FindingKey key) {
-    boolean isTaken = fingerprints.containsValue(key.fingerprint());
-    fingerprints.putIfAbsent(key, isTaken ? key.fingerprintWithStore() : key.fingerprint());
+  private void assignFingerprint(FindingKey key) {
+    boolean isFingerprintTaken = fingerprints.containsValue(key.fingerprint());
+    fingerprints.putIfAbsent(
+        key, isFingerprintTaken ? key.fingerprintWithStore() : key.fingerprint());
   }
 
   /**
@@ -113,7 +114,7 @@ public final class FindingMatcher {
         .map(trigger -> new FindingKey(occurrence.symptom(), Optional.of(trigger)))
         .filter(key -> quarantineOf(key).isPresent())
         .forEach(guessedKeys::add);
-    guessedKeys.forEach(this::register);
+    guessedKeys.forEach(this::assignFingerprint);
   }
 
   /**
@@ -241,15 +242,15 @@ public final class FindingMatcher {
   }
 
   /**
-   * Returns the entry that quarantines a finding. Empty for a fixed bug, so that a leftover entry
-   * cannot hide a regression.
+   * Returns the quarantine entry that covers a finding. Empty for a fixed bug, so that a leftover
+   * entry cannot hide a regression.
    */
   Optional<Quarantine> quarantineOf(FindingKey key) {
-    boolean wasGone = pastFindings.find(key).filter(it -> !it.isOpen()).isPresent();
-    if (wasGone) {
+    boolean wasFixed = pastFindings.find(key).filter(it -> !it.isOpen()).isPresent();
+    if (wasFixed) {
       return Optional.empty();
     }
-    return quarantine.stream()
+    return quarantines.stream()
         .filter(it -> !it.isExpired(today) && it.covers(key.symptom().store(), fingerprint(key)))
         .findFirst();
   }
@@ -266,7 +267,7 @@ public final class FindingMatcher {
 
   /** The result of a case; it is quarantined only if all its findings are. */
   public CaseReport caseReport(SuiteCase testCase, List<CaseRunResult> attempts) {
-    CaseReport baseReport = CaseReport.of(testCase, attempts, quarantine, today);
+    CaseReport baseReport = CaseReport.of(testCase, attempts, quarantines, today);
     Occurrence decisiveOccurrence = decisiveOccurrence(testCase, attempts.getLast()).orElse(null);
     if (decisiveOccurrence == null || baseReport.status() == CaseStatus.QUARANTINED) {
       return baseReport;

@@ -44,8 +44,8 @@ final class AttachedCluster extends ServerCluster {
    */
   @Override
   public Optional<String> removeOwnData() {
-    Optional<BuiltInClientDescription> builtIn = placeholders.store().clients().driver();
-    return Optional.of(builtIn.map(this::removeByPrefix).orElseGet(this::removeByRequests));
+    Optional<BuiltInClientDescription> builtInClient = placeholders.store().clients().driver();
+    return Optional.of(builtInClient.map(this::removeByPrefix).orElseGet(this::removeByRequests));
   }
 
   private String removeByPrefix(BuiltInClientDescription client) {
@@ -84,7 +84,10 @@ final class AttachedCluster extends ServerCluster {
         : leftoverMessage + ": no server deleted " + pendingRemovals.getFirst().key();
   }
 
-  /** Deletes keys until the server refuses a deletion; the next server may be the leader. */
+  /**
+   * Deletes keys until the server refuses one. The rest stay pending for the next server, which may
+   * be the leader.
+   */
   private void removeAt(ServerLocation server, Deque<Op> pendingRemovals) {
     if (pendingRemovals.isEmpty()) {
       return;

@@ -40,6 +40,8 @@ import minos.untested.NotTestedText;
  * errors in seconds; in a run, they would look like store bugs.
  */
 public record StoreTrial(StoreDescription store) {
+  private static final String DESCRIBED_STORE_SYSTEM = "exec";
+
   /**
    * An operation with its request, answer and interpretation.
    *
@@ -136,7 +138,7 @@ public record StoreTrial(StoreDescription store) {
       return store.nodeRoles().nodeCount();
     }
     OptionalInt definedCount = new DescribedStoreSystem(store).definedNodes();
-    String noRole = "";
+    String noRole = ""; // --nodes holds a count for each role.
     // The count is the first of: --nodes, the count in the description, 1 if the servers form no
     // cluster, the number of --hosts, and the default of --nodes.
     int optionCount = options.get(RunOptions.NODES).getOrDefault(noRole, 1);
@@ -182,7 +184,8 @@ public record StoreTrial(StoreDescription store) {
   private boolean tryAll(World world, int nodes, List<String> hosts, Listener listener)
       throws ClusterFailed {
     Deployment deployment =
-        new Deployment("exec", world, nodes, /* flaws= */ List.of(), /* image= */ "")
+        new Deployment(
+                DESCRIBED_STORE_SYSTEM, world, nodes, /* flaws= */ List.of(), /* image= */ "")
             .running(List.of(store.source().file()))
             .on(hosts);
     Setup setup =
@@ -218,6 +221,7 @@ public record StoreTrial(StoreDescription store) {
       clientNodes.sort(leaderFirst);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
+      // The probe is a write to a separate key, retried until some node accepts it.
       Optional<StoreTrialStep> probeWrite = StoreTrialStep.probeWrite(steps);
       Optional<String> servingNode =
           probeWrite.isEmpty()

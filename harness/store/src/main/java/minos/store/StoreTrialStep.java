@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * An operation that {@code minos try} performs on a new store, with the expected outcome.
  *
  * @param expectedOutcomes the acceptable outcomes
- * @param expectedValue the expected value if the operation succeeds and returns one; {@link #ANY}
- *     if Minos cannot know it
+ * @param expectedValue the expected value if the operation succeeds and returns one; {@link
+ *     #ANY_VALUE} if Minos cannot know it
  */
 record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object expectedValue) {
-  private static final Object ANY = new Object();
+  private static final Object ANY_VALUE = new Object();
 
-  /** Operations on a plain register name no kind of object. */
+  /** The object kind of a plain register, whose operations have no {@code object} field. */
   private static final String PLAIN_REGISTER = "";
 
   private static final long REGISTER_KEY = 1;
@@ -39,11 +39,12 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   /** The key of the write that tests whether the cluster is ready; no other step uses it. */
   private static final long PROBE_KEY = 9;
 
-  static final StoreTrialStep PROBE_READ = expectResult(PLAIN_REGISTER, "read", PROBE_KEY, ANY);
+  static final StoreTrialStep PROBE_READ =
+      expectResult(PLAIN_REGISTER, "read", PROBE_KEY, ANY_VALUE);
 
   /**
    * Copies the first write among the steps to {@link #PROBE_KEY}, so that it can be retried until
-   * the cluster is ready without affecting them.
+   * the cluster is ready without affecting the steps.
    */
   static Optional<StoreTrialStep> probeWrite(List<StoreTrialStep> steps) {
     return steps.stream()
@@ -55,16 +56,14 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
                 op.f(),
                 PROBE_KEY,
                 op.value(),
-                ANY))
+                ANY_VALUE))
         .findFirst();
   }
 
-  /**
-   * Whether this step writes to one key, and does not come from {@link #addSamples}, whose steps
-   * expect {@link #ANY}.
-   */
+  /** Whether this step writes to one key, and does not come from {@link #addSamples}. */
   private boolean isBuiltInWrite() {
-    return !ANY.equals(expectedValue) && op.key() != null && op.value() != null;
+    boolean isSample = ANY_VALUE.equals(expectedValue);
+    return !isSample && op.key() != null && op.value() != null;
   }
 
   /** An operation that must succeed, and returns nothing. */
@@ -153,7 +152,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
       boolean isLockOp = List.of("acquire", "release").contains(op.f());
       boolean mayFail = StoreOperations.mayChangeState(op.f()) && (isUserDefined || isLockOp);
       Set<Op.Type> outcomes = mayFail ? Set.of(Op.Type.OK, Op.Type.FAIL) : Set.of(Op.Type.OK);
-      steps.add(new StoreTrialStep(op, outcomes, ANY));
+      steps.add(new StoreTrialStep(op, outcomes, ANY_VALUE));
     }
   }
 
@@ -194,7 +193,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   /** Describes the expected answer if the actual one differs; otherwise empty. */
   String describeMismatch(Completion completion) {
     boolean checksValue =
-        expectedOutcomes.contains(Op.Type.OK) && returnsValue() && !ANY.equals(expectedValue);
+        expectedOutcomes.contains(Op.Type.OK) && returnsValue() && !ANY_VALUE.equals(expectedValue);
     boolean valueMatches = !checksValue || Objects.equals(completion.value(), expectedValue);
     if (expectedOutcomes.contains(completion.type()) && valueMatches) {
       return "";

@@ -122,8 +122,8 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /**
-   * Creates an exception that points to the node's output file. First copies all output to the
-   * run's logs.
+   * Creates the exception for a failed node. If its output shows a crash reason and the run keeps
+   * logs, copies all output there and names the node's file in the message.
    */
   public ClusterFailed failure(String node, String why) {
     if (logFolder.isEmpty() || outputFiles.crashReason(node).isEmpty()) {

@@ -33,7 +33,7 @@ final class SimMachine implements Resources {
     return clock;
   }
 
-  /** Whether its CPU is limited. */
+  /** Whether the machine's CPU is limited. */
   boolean isThrottled() {
     return cpuShare < 1;
   }

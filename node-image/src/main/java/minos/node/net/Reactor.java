@@ -83,7 +83,7 @@ public final class Reactor implements Closeable {
   private void run() {
     try (selector) {
       while (!closing) {
-        int ignored =
+        int unusedKeyCount =
             selector.select(key -> attachedTransport(key).onReady(buffer), IDLE_CHECK_MILLIS);
         registerAdded();
         afterReads.run();

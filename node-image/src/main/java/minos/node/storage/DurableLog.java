@@ -25,7 +25,7 @@ import minos.raft.TermAndVote;
  * <p>{@link #stage} any number of writes, then {@link #commit} them as one batch. Only one thread
  * may use a log, except for {@link #preallocate}.
  *
- * <p>The checks of {@link StorageRules} are all true, unless a bug was planted on purpose.
+ * <p>Each {@link StorageRules} method called here returns true, unless a bug was planted.
  */
 public final class DurableLog implements AutoCloseable {
   /** The maximum length of a server's name in UTF-8; the headers of all files contain it. */
@@ -142,7 +142,10 @@ public final class DurableLog implements AutoCloseable {
     hasUnfinishedWrite = false;
   }
 
-  /** The caller clears the flag only on success, so a failure blocks all later writes. */
+  /**
+   * Sets {@link #hasUnfinishedWrite}. The caller clears it only on success, so a failure blocks all
+   * later writes.
+   */
   private void beginWriting() throws IOException {
     if (hasUnfinishedWrite) {
       throw new IOException(
@@ -277,7 +280,8 @@ public final class DurableLog implements AutoCloseable {
 
   /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
   private List<SegmentHeader> beginResetSegment(EntryId newBase) throws IOException {
-    int checksumSeed = (int) manifest.newest().folderId(); // no earlier record to chain from
+    // Each checksum is seeded with the previous one, but this segment has no predecessor.
+    int checksumSeed = (int) manifest.newest().folderId();
     beginSegment(/* resetsLog= */ true, newBase, checksumSeed, /* requiredBytes= */ 0);
     return manifest.resetTo(newBase);
   }

@@ -7,8 +7,9 @@ import minos.raft.Role;
 /**
  * Deliberate bugs in the replication of the log. Each flaw has an id, a title, where the bug was
  * seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
- * invariant checks after each step; {@code SERVICE}: clients, as degraded service). Its comment
- * states the correct rule, with its place in the Raft paper, then what goes wrong here.
+ * invariant checks after each step; {@code SERVICE}: clients, as degraded service). The comment
+ * above a flaw states the correct rule, with its place in the Raft paper, then what goes wrong
+ * here.
  */
 final class ReplicationFlaws {
   static final List<Flaw> ALL =
@@ -25,8 +26,8 @@ final class ReplicationFlaws {
               FlawVisibility.CLIENTS,
               FlawVisibility.DISKS) {
             @Override
-            public long replicatedUpTo(long ackedIndex, long sent) {
-              return sent;
+            public long replicatedUpTo(long ackedIndex, long sentIndex) {
+              return sentIndex;
             }
           },
 
@@ -203,7 +204,9 @@ final class ReplicationFlaws {
               FlawVisibility.SERVICE) {
             @Override
             public boolean needsSnapshot(long nextIndex, long base, long lastIndex) {
-              return nextIndex <= base && lastIndex > base;
+              boolean isNextEntryCompacted = nextIndex <= base;
+              boolean isLogEmpty = lastIndex <= base;
+              return isNextEntryCompacted && !isLogEmpty;
             }
           },
 

@@ -32,7 +32,7 @@ record FileChecksums(Map<String, String> files) {
     return new FileChecksums(sums);
   }
 
-  /** Parses the {@code sha256sum} format that {@link #text()} writes. */
+  /** Parses the {@code sha256sum} lines of {@link #text()}: checksum, two spaces, path. */
   static FileChecksums parse(String text) {
     return new FileChecksums(
         text.lines()

@@ -56,15 +56,16 @@ public record Isolation(Level level, Order order) {
       return this == PREFIX || this == SNAPSHOT_ISOLATION;
     }
 
-    /** Whether reads may find any committed version. */
+    /** Whether reads may return any committed version, however old. */
     public boolean readsAnyVersion() {
       return this == READ_COMMITTED || this == CURSOR_STABILITY;
     }
 
     /**
-     * Whether this is among the weakest levels that forbid the anomalies that the given level is
-     * the first to forbid. For example, both snapshot isolation and repeatable read forbid
-     * G-single.
+     * Whether this level forbids an anomaly that no weaker level forbids. Two incomparable levels
+     * may both qualify, as snapshot isolation and repeatable read do for G-single.
+     *
+     * @param anomalyLevel the first level in this enum that forbids the anomaly
      */
     boolean isWeakestToForbid(Level anomalyLevel) {
       return this == anomalyLevel

@@ -28,7 +28,7 @@ final class SimulatedQueue extends SimulatedObject {
 
   private long addedCount;
   private int pendingRemovals;
-  private boolean anyCrashed;
+  private boolean hasUnknownOutcome;
   private @Nullable Object lastRemoved;
 
   /** A value, and when its addition began and ended. */
@@ -49,9 +49,9 @@ final class SimulatedQueue extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    boolean mayRemove =
-        shape.kind() != HistoryShape.Kind.LONG_QUEUE || content.size() > pendingRemovals;
-    anyCrashed |= op.crashes;
+    boolean mayRunEmpty = shape.kind() != HistoryShape.Kind.LONG_QUEUE;
+    boolean mayRemove = mayRunEmpty || content.size() > pendingRemovals;
+    hasUnknownOutcome |= op.crashes;
     if (random.nextBoolean() && mayRemove) {
       op.f = isStack ? "pop" : "dequeue";
       pendingRemovals++;
@@ -71,7 +71,8 @@ final class SimulatedQueue extends SimulatedObject {
       if (hasPriorities) {
         content.put(value, item);
       } else {
-        content.put(isStack ? -addedCount : addedCount, item);
+        long removalOrder = isStack ? -addedCount : addedCount;
+        content.put(removalOrder, item);
         addedCount++;
       }
       return;
@@ -108,8 +109,8 @@ final class SimulatedQueue extends SimulatedObject {
       return false;
     }
     boolean isFifo = !isStack && !hasPriorities;
-    boolean isShort = content.size() <= 2 * shape.processes();
-    if (isShort || (anyCrashed && !isFifo)) {
+    boolean isShort = content.size() <= shortQueueMax();
+    if (isShort || (hasUnknownOutcome && !isFifo)) {
       boolean areValuesUnique = shape.distinctValues() == 0;
       boolean canDuplicate = areValuesUnique && lastRemoved != null;
       if (canDuplicate) {
@@ -125,13 +126,17 @@ final class SimulatedQueue extends SimulatedObject {
     return later != null;
   }
 
+  /** Items within this distance of the head may well have been added concurrently with it. */
+  private int shortQueueMax() {
+    return 2 * shape.processes();
+  }
+
   /**
    * A value far behind in the queue, if it was certainly enqueued after the given value; otherwise
    * null.
    */
   private @Nullable Item provablyLaterItem(Item removed) {
-    Item candidate =
-        content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
+    Item candidate = content.values().stream().skip(shortQueueMax()).findFirst().orElseThrow();
     return removed.addReturnedAt < candidate.addInvokedAt && candidate.addReturnedAt != NEVER
         ? candidate
         : null;

@@ -9,8 +9,8 @@ import minos.history.Indices;
 
 /**
  * Tracks the crashed calls (unknown outcome) that may still take effect. Each has a "used" bit in a
- * search configuration. Identical calls form a kind and have adjacent bits in invocation order.
- * Only a kind's first unused call is tried.
+ * configuration (a state of the search), which is set once the call is linearized. Identical calls
+ * form a kind and have adjacent bits in invocation order. Only a kind's first unused call is tried.
  *
  * <p>A kind is retired once no call can need it. Retiring sets all its bits, so configurations that
  * differ only in those bits merge.
@@ -39,10 +39,11 @@ final class CrashedCalls {
   /** Kinds that have an invoked call and are not retired. */
   private final int[] activeKinds;
 
+  /** The active kinds that {@link #selectCandidates} chose last. */
   private final int[] candidateKinds;
 
-  // Each selectCandidates is one round. An entry counts as set if it equals the current round,
-  // so these arrays never need clearing.
+  // Each call of selectCandidates is one round. An entry counts as set if it equals the current
+  // round, so these two arrays never need clearing.
   private final int[] kindChosenInRound;
   private final int[] valueWantedInRound;
   private int retiredCount;
@@ -90,7 +91,8 @@ final class CrashedCalls {
 
   /**
    * For each kind, the last event at which a call may need its written value. Only a register's
-   * kinds can retire; all others get {@link Calls#NEVER}.
+   * kinds can retire; with other models, all get {@link Calls#NEVER}. A register's kind that writes
+   * nothing gets -1.
    */
   private static int[] lastUse(Calls calls, StateTransitions transitions, boolean mayRetire) {
     int[] lastUse = new int[calls.kindCount()];

@@ -23,6 +23,7 @@ record SingleValueRefutation(
     Calls calls, RegisterTransitions transitions, boolean isWholeHistory, BitSet openAtStart) {
   private static final int KEPT_VALUE = 0;
   private static final int OTHER_VALUES = 1;
+  private static final int WRITES_NOTHING = RegisterTransitions.ANY;
 
   /**
    * The limit on compare-and-sets open at the start. Each may already have taken effect, which
@@ -50,13 +51,13 @@ record SingleValueRefutation(
     for (int call = 0; call < calls.size(); call++) {
       if (calls.returned()[call] >= startRank
           && calls.invoked()[call] < calls.returned()[suspectCall]) {
-        int callInSubset = inWindow.cardinality();
-        openAtStart.set(callInSubset, calls.invoked()[call] < startRank && !calls.isCrashed(call));
+        int callInWindow = inWindow.cardinality();
+        openAtStart.set(callInWindow, calls.invoked()[call] < startRank && !calls.isCrashed(call));
         inWindow.set(call);
       }
     }
-    int suspectInSubset = inWindow.get(0, suspectCall).cardinality();
-    Calls windowCalls = calls.subset(inWindow).upToReturnOf(suspectInSubset);
+    int suspectInWindow = inWindow.get(0, suspectCall).cardinality();
+    Calls windowCalls = calls.subset(inWindow).upToReturnOf(suspectInWindow);
     SingleValueRefutation refutation =
         new SingleValueRefutation(
             windowCalls, transitions, /* isWholeHistory= */ from == 0, openAtStart);
@@ -74,7 +75,7 @@ record SingleValueRefutation(
       expected[call] = toTwoValues(transitions.expected(calls.kind()[call]), value);
       int writtenValue = toTwoValues(transitions.written(calls.kind()[call]), value);
       boolean changesNothing = writtenValue == expected[call];
-      written[call] = changesNothing ? RegisterTransitions.ANY : writtenValue;
+      written[call] = changesNothing ? WRITES_NOTHING : writtenValue;
     }
     int initial = toTwoValues(transitions.initial(), value);
     CallsByObject.SearchInput reduced =
@@ -106,8 +107,9 @@ record SingleValueRefutation(
   }
 
   /**
-   * Returns the most permissive start states; empty if there are too many. Open reads count as
-   * linearized. Open writes may return or still take effect.
+   * Returns the most permissive start states; empty if too many compare-and-sets are open. Open
+   * reads count as linearized. Each open write may either have taken effect already, or still do
+   * so.
    */
   private List<ResumeState> permissiveStarts(int[] kind, StateTransitions reduced) {
     BitSet mayReturn = new BitSet();

@@ -22,7 +22,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
 
-  /** The unhealed fault, by node. */
+  /** The name of the unhealed fault, by node. */
   private final Map<String, String> faultByNode = new ConcurrentHashMap<>();
 
   /** The nodes whose healing is delayed because another fault keeps them down. */
@@ -43,8 +43,8 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   }
 
   /**
-   * Heals the custom faults that are ending. A down or paused node cannot run the command, so its
-   * healing is delayed.
+   * Heals the custom faults that are ending. A down or paused node cannot run the healing command,
+   * so its healing is delayed.
    *
    * @param active the faults that stay active
    */

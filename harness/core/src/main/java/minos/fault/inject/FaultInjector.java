@@ -41,7 +41,7 @@ final class FaultInjector {
   private final MembershipChangeInjector members;
   private final UpgradeInjector upgrades;
   private final CustomFaultInjector customFaults;
-  private final GracefulStopInjector stops;
+  private final GracefulStopInjector gracefulStops;
   private final CallPointInjector systemCallFaults;
 
   /** See {@link #withLinkLock}. */
@@ -55,7 +55,7 @@ final class FaultInjector {
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
-    stops = new GracefulStopInjector(kills);
+    gracefulStops = new GracefulStopInjector(kills);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
     permanentKills = new ProcessFaultInjector(cluster, State.LOST, /* undo= */ node -> {});
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), lossLimit);
@@ -85,6 +85,7 @@ final class FaultInjector {
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
     // Spares (nodes that joined during the run) were not prepared for clock and disk faults.
+    // Network and membership faults, the ones that can hit a node again, need no preparation.
     boolean needsStoreSupport = fault.requiredCapability().needsHelp();
     boolean includesSpares = !needsStoreSupport || canHitNodeAgain(fault.family());
     Roles roles = includesSpares ? cluster.roles() : rolesAtStart;
@@ -143,7 +144,7 @@ final class FaultInjector {
 
   private TargetedFaultInjector killInjector(FaultType type) {
     if (type == BuiltInFaultType.STOP) {
-      return stops;
+      return gracefulStops;
     }
     return type == BuiltInFaultType.KILL_FOR_GOOD ? permanentKills : kills;
   }

@@ -18,6 +18,7 @@ import minos.generate.Seed;
  * @param roundsNeeded the rounds needed to inject every selected fault that occurs in a sequence
  */
 public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pace) {
+  /** Names a type, not a single fault: the sequence chooses the partitions itself. */
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
 
   /** With fewer nodes, all majorities are identical. */
@@ -61,7 +62,9 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
         (nodes, pace, seed) -> SchedulePattern.overlappingRound(kinds, pace, seed));
   }
 
-  /** Cuts off one minority, then another; the fault hits the nodes in both majorities. */
+  /**
+   * Cuts off one minority, then another; at the switch, a fault hits the nodes in both majorities.
+   */
   private static Sequence majorityShift(String switchFault) {
     return new Sequence(
         List.of(PARTITION, switchFault),
@@ -85,7 +88,10 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     return ALL.stream().map(Sequence::faultNames).toList();
   }
 
-  /** Shuffles the sequences that the selection allows; those that cover a new fault go first. */
+  /**
+   * Shuffles the sequences that the selection allows; those that use a selected fault for the first
+   * time go first.
+   */
   static KnownSequences of(List<NamedFaults> selected, int nodeCount, Pace pace, Seed seed) {
     List<Sequence> covering = new ArrayList<>();
     List<Sequence> others = new ArrayList<>();

@@ -31,7 +31,7 @@ public record RunSummary(
    *
    * @param world {@code sim}, {@code docker} or {@code process}
    * @param faults comma-separated labels
-   * @param flaws comma-separated ids
+   * @param flaws the comma-separated ids of the planted bugs
    * @param version the Minos version
    */
   public record TestSetup(
@@ -85,7 +85,8 @@ public record RunSummary(
 
   /**
    * The summary of a run whose files cannot be read, from the name of its folder: {@code
-   * raft-kv-register/20261222T001833.916}.
+   * raft-kv-register/20261222T001833.916}. Values that this name does not give are empty, 0 or
+   * null.
    */
   static RunSummary unreadable(String path, long modifiedMillis, String reason) {
     int slash = path.indexOf('/');
@@ -100,8 +101,12 @@ public record RunSummary(
         new Metrics(0, null, null, null, null, 0));
   }
 
-  /** When a run or a suite began, from the name of its folder: {@code 2026-12-22T00:18:33.916Z}. */
+  /**
+   * When a run or a suite began: the folder name {@code 20261222T001833.916} becomes {@code
+   * 2026-12-22T00:18:33.916Z}. Empty if the name is no timestamp.
+   */
   public static String startTimeOf(String folder) {
+    // The groups are year, month, day with hour, minute, and seconds with milliseconds.
     return RunFolder.hasTimestampName(Path.of(folder))
         ? folder.replaceFirst("(....)(..)(..T..)(..)(..\\....)", "$1-$2-$3:$4:$5Z")
         : "";

@@ -58,14 +58,14 @@ final class SituationCounter {
   }
 
   /** Called with all faults whenever a fault begins or ends. */
-  void onFaultsChanged(List<FaultRecord> faults, long nanos) {
+  void onFaultsChanged(List<FaultRecord> faults, long nowNanos) {
     Set<String> isolated =
         faults.stream()
             .filter(fault -> !fault.healed())
             .flatMap(fault -> fault.unavailableNodes(nodes).stream())
             .collect(Collectors.toSet());
     isolatedSince.keySet().retainAll(isolated);
-    isolated.forEach(node -> isolatedSince.putIfAbsent(node, nanos));
+    isolated.forEach(node -> isolatedSince.putIfAbsent(node, nowNanos));
     rejoined.addAll(lagging);
     rejoined.removeAll(isolated);
     lagging.retainAll(isolated);
@@ -77,10 +77,14 @@ final class SituationCounter {
         countedFaults.set(faultIndex);
         value
             .callPoints()
-            .filter(point -> point.action() != CallPoint.Action.GO_ON)
+            .filter(SituationCounter::disruptsCall)
             .forEach(point -> onSystemCallFault(point, fault.nodes()));
       }
     }
+  }
+
+  private static boolean disruptsCall(CallPoint point) {
+    return point.action() != CallPoint.Action.GO_ON;
   }
 
   private void onSystemCallFault(CallPoint point, Set<String> hitNodes) {
@@ -90,7 +94,8 @@ final class SituationCounter {
       count(Situation.STRUCK_IN_ELECTION);
     } else if (point.timing() == CallPoint.Timing.ARMED
         && situationIfElected.keySet().containsAll(hitNodes)) {
-      // The fault awaited its system call while other faults went on; its nodes had lagged.
+      // An armed fault waits for its system call while other faults go on. All nodes that this
+      // one hit had lagged, so they count as catching up.
       count(Situation.STRUCK_IN_CATCH_UP);
     }
   }
@@ -107,7 +112,8 @@ final class SituationCounter {
 
   private void onElection(String node) {
     Situation reached = situationIfElected.remove(node);
-    hasLeaderLagged = reached != null || (hasLeaderLagged && node.equals(leader));
+    boolean isLaggedLeaderReelected = hasLeaderLagged && node.equals(leader);
+    hasLeaderLagged = reached != null || isLaggedLeaderReelected;
     leader = node;
     if (reached != null) {
       count(reached);
@@ -124,7 +130,7 @@ final class SituationCounter {
       }
     });
     if (isolatedSince.containsKey(leader)) {
-      return; // its successor is not known yet
+      return; // The isolated leader's successor is not known yet.
     }
     rejoined.remove(leader);
     if (hasLeaderLagged && !rejoined.isEmpty()) {

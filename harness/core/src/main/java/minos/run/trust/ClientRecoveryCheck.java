@@ -37,8 +37,8 @@ public record ClientRecoveryCheck(
   private static final int HANG_TO_STALL_RATIO = 30;
 
   /**
-   * Differs from the signature of a hung cluster, so that a quarantine of one does not hide the
-   * other.
+   * Identifies the finding that single nodes hang. A hung cluster has another signature, so that
+   * quarantining one bug does not hide the other.
    */
   private static final Signature HUNG_REPLICA =
       new Signature("a replica did not recover", List.of());
@@ -68,7 +68,8 @@ public record ClientRecoveryCheck(
               reasons));
     }
     Finding hang = Finding.of(RunCheck.RECOVERY, isViolation, reasons);
-    if (!recovery.areRequestsFailing()) {
+    boolean doOnlyReplicasHang = !recovery.areRequestsFailing();
+    if (doOnlyReplicasHang) {
       OptionalLong unknownTime = OptionalLong.empty();
       String noReport = "";
       hang =
@@ -95,8 +96,8 @@ public record ClientRecoveryCheck(
   }
 
   /**
-   * True if the store served clients earlier, all faults are healed, and requests still fail. A run
-   * that was stopped early counts only if all servers exited.
+   * True if the store served clients earlier, all faults are healed, and the store or a node still
+   * hangs. A run that was stopped early counts only if all servers exited.
    */
   private boolean isStoreToBlame() {
     long okBesidesFinalReads = result.totalCounts().ok() - reads.succeeded();
@@ -129,8 +130,12 @@ public record ClientRecoveryCheck(
     }
     return coverage.background().replicas().silent().stream()
         .filter(node -> hasServedClients(coverage, node))
-        .filter(node -> Objects.equals(coverage.readBack().byNode().get(node), 0L))
+        .filter(node -> answeredNoFinalRead(coverage, node))
         .toList();
+  }
+
+  private static boolean answeredNoFinalRead(Coverage coverage, String node) {
+    return Objects.equals(coverage.readBack().byNode().get(node), 0L);
   }
 
   private static boolean hasServedClients(Coverage coverage, String node) {
@@ -206,7 +211,7 @@ public record ClientRecoveryCheck(
   }
 
   static String describeReads(List<Invocation> reads) {
-    // A key is read once at each node.
+    // A key is read at each node, so the same read may occur several times.
     List<String> distinct = reads.stream().map(ClientRecoveryCheck::describe).distinct().toList();
     String firstReads = distinct.stream().limit(LISTED_READS_MAX).collect(joining(", "));
     return distinct.size() <= LISTED_READS_MAX

@@ -16,20 +16,20 @@ import minos.outcome.stack.ErrorReport;
 
 /** Turns each server exit into a finding, and describes the fault that preceded it. */
 record CrashFindings(List<FaultRecord> faults) {
-  private static final long SIMULTANEOUS_NANOS = 1_000_000_000;
+  private static final long SIMULTANEOUS_WITHIN_NANOS = 1_000_000_000;
 
   /** Returns the findings; a repeated crash is reported once per node. */
   List<Finding> findingsFor(List<ServerExit> exits) {
-    Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
+    Map<List<Object>, Finding> byNodeAndSignature = new LinkedHashMap<>();
     List<ServerExit> inTimeOrder =
         exits.stream()
             .sorted(Comparator.comparingLong(it -> it.nanos().orElse(Long.MAX_VALUE)))
             .toList();
     for (ServerExit exit : inTimeOrder) {
       Finding finding = toFinding(exit, coreStack(exit, exits));
-      distinct.putIfAbsent(List.of(exit.node(), finding.signature()), finding);
+      byNodeAndSignature.putIfAbsent(List.of(exit.node(), finding.signature()), finding);
     }
-    return List.copyOf(distinct.values());
+    return List.copyOf(byNodeAndSignature.values());
   }
 
   /**
@@ -49,7 +49,8 @@ record CrashFindings(List<FaultRecord> faults) {
     return one.status().equals(other.status())
         && one.nanos().isPresent()
         && other.nanos().isPresent()
-        && Math.abs(one.nanos().getAsLong() - other.nanos().getAsLong()) < SIMULTANEOUS_NANOS;
+        && Math.abs(one.nanos().getAsLong() - other.nanos().getAsLong())
+            < SIMULTANEOUS_WITHIN_NANOS;
   }
 
   private Finding toFinding(ServerExit exit, String coreStack) {

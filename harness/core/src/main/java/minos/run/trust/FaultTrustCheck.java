@@ -13,9 +13,9 @@ import minos.run.RunResult;
 /**
  * Decides whether a run's faults tested what was requested. Every fault must be proven and healed.
  * Each selected kind (a name in {@code --faults}) needs one fault that was effective (hit its
- * intended target) and observed (visible to clients). Not all must be, since faults late in a run
- * may go unseen. If Minos chose the kinds, one kind is enough, since the run of a slow store has no
- * time for all.
+ * intended target) and observed (visible to clients). The other faults of the kind need not be,
+ * since faults late in a run may go unseen. If Minos chose the kinds, one kind is enough, since the
+ * run of a slow store has no time for all.
  */
 record FaultTrustCheck(RunResult result) {
 
@@ -46,7 +46,7 @@ record FaultTrustCheck(RunResult result) {
     if (!result.faultPlan().isUserSelected() && hasTestedKind()) {
       return List.of();
     }
-    // Only an exact script can be compared with the run: the nodes and times of a scenario vary.
+    // A script can be compared with the run only if it fixes nodes and times; a scenario does not.
     Stream<String> notInjected =
         result
             .faultPlan()

@@ -18,7 +18,10 @@ import minos.run.FaultPlan;
 import minos.untested.NotTested;
 
 /**
- * Finds the topics (categories of faults, such as partitions) that a run has not tested, and why.
+ * Finds the topics (categories of faults, such as partitions) that a run has not tested, and why. A
+ * topic lists the fault types that trigger the same bugs. A family groups the types that are healed
+ * together, and may span several topics. A kind is a name in {@code --faults}, with the faults that
+ * it selects.
  *
  * @param describedStore empty unless the user has described the store
  */
@@ -54,7 +57,7 @@ record UntestedFaults(
         .toList();
   }
 
-  /** Omits topics that need more nodes, such as partitions of a single node. */
+  /** All topics, except those that make no sense if there is only one node, such as partitions. */
   private Stream<FaultTopic> topics() {
     return Stream.concat(
             CustomFaultType.fromNames(support.customFaults()).stream().map(FaultTopic::custom),
@@ -67,7 +70,11 @@ record UntestedFaults(
   }
 
   private boolean isExcluded(FaultTopic topic) {
-    return excluded.contains(topic.types().getFirst());
+    return excluded.contains(mostTypicalType(topic));
+  }
+
+  private static FaultType mostTypicalType(FaultTopic topic) {
+    return topic.types().getFirst();
   }
 
   private static boolean coversTopic(List<NamedFaults> kinds, FaultTopic topic) {
@@ -90,8 +97,8 @@ record UntestedFaults(
     }
     boolean isConfiguredAndApplicable =
         describedStore.get().configuresFamily(family)
-            && topic.types().getFirst().isSurvivable()
-            && support.hasEnoughNodes(topic.types().getFirst());
+            && mostTypicalType(topic).isSurvivable()
+            && support.hasEnoughNodes(mostTypicalType(topic));
     boolean isFamilyTested =
         family != Fault.Family.CUSTOM
             && testedFaults.stream().anyMatch(fault -> fault.family() == family);
@@ -129,7 +136,7 @@ record UntestedFaults(
     if (availableType.isEmpty()) {
       return notTested(
           topic,
-          support.whyUnavailable(topic.types().getFirst()).orElseThrow(),
+          support.whyUnavailable(mostTypicalType(topic)).orElseThrow(),
           describedStore.isPresent() ? topic.remedy() : "see: minos list faults");
     }
     if (topic.types().stream().noneMatch(support::hasEnoughNodes)) {

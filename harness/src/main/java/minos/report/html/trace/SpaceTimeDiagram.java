@@ -26,12 +26,12 @@ import minos.trace.TracedNodeEvent;
  * messages as arrows with their names.
  */
 final class SpaceTimeDiagram {
-  private static final double LEFT = 62;
+  private static final double LEFT_MARGIN = 62;
 
   /** The width to the right of the last lane, for the events of the last node. */
   private static final double RIGHT_MARGIN = 64;
 
-  private static final double TOP = 22;
+  private static final double VERTICAL_MARGIN = 22;
   private static final double HEADINGS_HEIGHT = 26;
   private static final double BAR_WIDTH = 9;
 
@@ -69,7 +69,7 @@ final class SpaceTimeDiagram {
     this.focus = focus;
     this.messageTypes = messageTypes;
     this.markup = markup;
-    lanes = TraceLanes.of(excerpt, LEFT);
+    lanes = TraceLanes.of(excerpt, LEFT_MARGIN);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.endNanos())).toList();
     states =
         NodeStates.of(
@@ -82,12 +82,13 @@ final class SpaceTimeDiagram {
             .filter(it -> excerpt.nodes().contains(it.node()))
             .toList();
     timeAxis =
-        new TraceLayout(TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), TOP);
+        new TraceLayout(
+            TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), VERTICAL_MARGIN);
   }
 
   void draw() {
     double width = lanes.right() + RIGHT_MARGIN;
-    double height = timeAxis.bottom() + TOP;
+    double height = timeAxis.bottom() + VERTICAL_MARGIN;
     markup.open("div", "class", "space", "tabindex", 0);
     openSvg("heads", width, HEADINGS_HEIGHT);
     for (String name : lanes.names()) {
@@ -133,7 +134,7 @@ final class SpaceTimeDiagram {
     for (long nanos : timeAxis.ticks()) {
       double y = timeAxis.y(nanos);
       markup.textTag("text", formatSeconds(nanos), "x", 4, "y", y + 4);
-      markup.emptyTag("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
+      markup.emptyTag("line", "x1", LEFT_MARGIN - 8, "x2", width, "y1", y, "y2", y);
     }
     markup.close();
     for (String name : lanes.names()) {
@@ -171,7 +172,7 @@ final class SpaceTimeDiagram {
                 Durations.readable(cut.to() - cut.from()),
                 cut.messages(),
                 cut.messages() == 1 ? "message" : "messages");
-    markup.textTag("text", label, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
+    markup.textTag("text", label, "x", LEFT_MARGIN, "y", (top + bottom) / 2 + 4).close();
   }
 
   private void drawMessageArrows(Message message) {
@@ -222,6 +223,7 @@ final class SpaceTimeDiagram {
   }
 
   private void openMessageGroup(Message message) {
+    // Two CSS classes: m for any message, and t0, t1 and so on for its type.
     String cssClass = "m t" + messageTypes.indexOf(message.type());
     markup.open("g", "class", message.lost().isPresent() ? cssClass + " lost" : cssClass);
   }
@@ -269,7 +271,7 @@ final class SpaceTimeDiagram {
         markup,
         label,
         x - BAR_WIDTH,
-        Math.max(top, TOP) + 9,
+        Math.max(top, VERTICAL_MARGIN) + 9,
         "text-anchor",
         "end",
         "class",
@@ -340,7 +342,7 @@ final class SpaceTimeDiagram {
 
   private void drawFaultBoundary(String label, double y, double width) {
     markup.open("g", "class", "edge");
-    markup.emptyTag("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
-    markup.textTag("text", label, "x", LEFT + 4, "y", y - 2).close();
+    markup.emptyTag("line", "x1", LEFT_MARGIN, "x2", width, "y1", y, "y2", y);
+    markup.textTag("text", label, "x", LEFT_MARGIN + 4, "y", y - 2).close();
   }
 }

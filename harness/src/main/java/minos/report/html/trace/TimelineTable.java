@@ -125,6 +125,6 @@ final class TimelineTable {
       }
       markup.close();
     }
-    markup.close().close().close();
+    markup.close().close().close(); // tbody, table and div
   }
 }

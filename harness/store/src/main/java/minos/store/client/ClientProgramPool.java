@@ -17,8 +17,8 @@ import minos.time.Time;
  * Pools the client programs of a run: the user's executables that talk to the store. Runs on the
  * event loop.
  *
- * <p>Each unknown outcome starts a new process in the history, but programs are reused because they
- * may be slow to start.
+ * <p>After an unknown outcome, the history continues with a new logical process. That process may
+ * reuse a running program, since programs can be slow to start.
  */
 public final class ClientProgramPool {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
@@ -115,7 +115,7 @@ public final class ClientProgramPool {
   void recordFailedStart(String exitReason) {
     failedStarts++;
     if (!hasAnyAnswer && failedStarts >= FAILED_STARTS_MAX) {
-      // Some programs may still be running and have printed nothing, so take any one's output.
+      // Some programs may still be running silently, so quote the first that has any output.
       String lastOutput =
           IntStream.range(0, startedCount)
               .mapToObj(client -> programs.lastOutput("client-" + client))

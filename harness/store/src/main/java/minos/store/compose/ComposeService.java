@@ -60,7 +60,7 @@ public record ComposeService(
    * When and how often a service is started.
    *
    * @param healthCheck a command that succeeds in the container once the service is ready
-   * @param dependencies the condition that each other service must meet first, by service name
+   * @param dependencies the services that this one waits for, each with the awaited condition
    * @param restarts whether the service is restarted if it fails
    * @param profiles the service starts only if one of these profiles is selected; empty if it
    *     always starts

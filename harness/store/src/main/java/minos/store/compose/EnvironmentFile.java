@@ -10,19 +10,22 @@ import minos.text.TextFiles;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
+  private static final String NAME = "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*";
+  private static final String SEPARATOR = "[=:][ \\t]*";
+  private static final String DOUBLE_QUOTED = "\"(?<double>(?:[^\"\\\\]|\\\\[\\s\\S])*+)\"";
+  private static final String SINGLE_QUOTED = "'(?<single>(?:[^'\\\\]|\\\\[\\s\\S])*+)'";
+  private static final String VALUE =
+      "(?:" + DOUBLE_QUOTED + "|" + SINGLE_QUOTED + ")?(?<plain>.*)";
+
   /**
    * Matches {@code NAME}, {@code NAME=value} or {@code export NAME="value"}. A quoted value may
    * span lines. The groups {@code double} and {@code single} hold a value in such quotes, and
    * {@code plain} the rest of the line.
    */
   private static final Pattern ENTRY =
-      Pattern.compile(
-          "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*(?:[=:][ \\t]*"
-              + "(?:\"(?<double>(?:[^\"\\\\]|\\\\[\\s\\S])*+)\""
-              + "|'(?<single>(?:[^'\\\\]|\\\\[\\s\\S])*+)')?(?<plain>.*))?$",
-          Pattern.MULTILINE);
+      Pattern.compile(NAME + "(?:" + SEPARATOR + VALUE + ")?$", Pattern.MULTILINE);
 
-  private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+  private static final Pattern BACKSLASH_ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
 
   private EnvironmentFile() {}
 
@@ -67,7 +70,7 @@ final class EnvironmentFile {
     }
     if (entry.group("double") != null) {
       String text =
-          ESCAPE
+          BACKSLASH_ESCAPE
               .matcher(entry.group("double"))
               .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
       return scope.interpolate(text, line);

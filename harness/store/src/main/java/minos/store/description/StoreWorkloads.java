@@ -29,7 +29,7 @@ public record StoreWorkloads(StoreDescription store) {
   /** Enough to sample an operation that makes up only 5% of a workload. */
   private static final int SAMPLE_STEPS = 200;
 
-  private static final int PROCESSES = 6;
+  private static final int SAMPLE_PROCESSES = 6;
   private static final Map<String, List<Op>> SAMPLES_BY_WORKLOAD = new ConcurrentHashMap<>();
 
   /** Lazy holder for the installed workloads. */
@@ -49,10 +49,10 @@ public record StoreWorkloads(StoreDescription store) {
    * first.
    */
   public Stream<String> runnableNames() {
-    return candidates().filter(this::canRun);
+    return allNames().filter(this::canRun);
   }
 
-  private Stream<String> candidates() {
+  private Stream<String> allNames() {
     return Stream.concat(
             store.clients().customWorkloads().stream().map(Workload::name),
             Installed.BY_NAME.keySet().stream())
@@ -63,9 +63,11 @@ public record StoreWorkloads(StoreDescription store) {
     return isSupported(workload) && whyUnsafe(workload).isEmpty();
   }
 
-  /** The reasons why supported workloads could touch the data of a running store. */
+  /**
+   * Why supported workloads must not run: on an existing cluster, they could touch the user's data.
+   */
   public Stream<String> unsafeReasons() {
-    return candidates()
+    return allNames()
         .filter(this::isSupported)
         .flatMap(workload -> whyUnsafe(workload).stream())
         .distinct();
@@ -153,19 +155,20 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   private static List<Op> sample(Workload workload) {
-    Workload.Options options = new Workload.Options(/* keys= */ 3, PROCESSES, /* seed= */ 1);
-    Map<String, Op> byName = new LinkedHashMap<>();
+    Workload.Options options = new Workload.Options(/* keys= */ 3, SAMPLE_PROCESSES, /* seed= */ 1);
+    Map<String, Op> firstByKindAndName = new LinkedHashMap<>();
     for (Generator start : List.of(workload.generator(options), workload.finalGenerator(options))) {
       Generator generator = start;
       long nanos = 0;
       for (int step = 0; step < SAMPLE_STEPS; step++) {
-        switch (generator.next(new Generator.Context(nanos, step % PROCESSES))) {
+        switch (generator.next(new Generator.Context(nanos, step % SAMPLE_PROCESSES))) {
           case Generator.Next.Invoke(Generator.Invocation invocation, Generator rest) -> {
             List<Generator.Invocation> followUps = rest.after(invocation);
             Stream.concat(Stream.of(invocation), followUps.stream())
                 .map(each -> each.op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0))
-                .forEach(
-                    op -> byName.putIfAbsent(StoreOperations.objectKind(op) + " " + op.f(), op));
+                .forEach(op ->
+                    firstByKindAndName.putIfAbsent(
+                        StoreOperations.objectKind(op) + " " + op.f(), op));
             generator = rest;
           }
           case Generator.Next.Wait(long until, Generator rest) -> {
@@ -176,6 +179,6 @@ public record StoreWorkloads(StoreDescription store) {
         }
       }
     }
-    return List.copyOf(byName.values());
+    return List.copyOf(firstByKindAndName.values());
   }
 }

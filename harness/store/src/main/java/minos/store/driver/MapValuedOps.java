@@ -40,8 +40,8 @@ final class MapValuedOps {
   }
 
   /**
-   * Builds a poll's result for logs stored as lists, where a message's offset is its index in the
-   * list.
+   * Builds a poll's result: {@code [offset, message]} pairs for each log. The logs must be stored
+   * as lists, so that a message's offset is its index.
    */
   static <E extends Exception> Map<String, Object> pollResult(Op poll, LogReader<E> logs) throws E {
     Map<String, Object> pollResult = new TreeMap<>();

@@ -17,8 +17,8 @@ import minos.yaml.YamlNode;
  * The variables of a store description, such as {@code variables: {sync: [always, never]}}.
  *
  * @param values the chosen value of each variable
- * @param variedVariables the candidate values of each {@code vary} variable: {@code cache: {vary:
- *     [64, 1]}}
+ * @param variedVariables the candidate values of each variable that is declared like {@code cache:
+ *     {vary: [64, 1]}}
  */
 record DescriptionVariables(Map<String, String> values, Map<String, List<String>> variedVariables) {
   static final String KEY = "variables";

@@ -59,7 +59,10 @@ public final class ProcessWorld implements StoreWorld {
         .noneMatch(ProcessWorld::hasFixedNumber);
   }
 
-  /** A port that is an offset from another port does not count; that port decides. */
+  /**
+   * False for an offset from another port: it is fixed only if that port is, which is checked
+   * separately.
+   */
   private static boolean hasFixedNumber(ServerPort port) {
     boolean hasFixedBase = port.base().isEmpty() || port.base().equals(ServerPort.NODE_NUMBER_BASE);
     return !port.numbersByNode().isEmpty() || (port.number().isPresent() && hasFixedBase);
@@ -171,7 +174,10 @@ public final class ProcessWorld implements StoreWorld {
     return server.command(values);
   }
 
-  /** False for backward compatibility: some stores elect a leader only on the first request. */
+  /**
+   * Waiting would break existing descriptions of stores that elect a leader only on the first
+   * request.
+   */
   @Override
   public boolean waitsForLeader() {
     return false;

@@ -109,10 +109,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .withImage(images.image(node, version).name());
     // Do not intercept system calls with --keep: the servers would outlive Minos, and their writes
     // would then fail.
-    boolean watchesSyscalls = needsFaultSupport(node, Capability.SYSTEM_CALLS) && !setup.keep();
-    settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
+    boolean interceptsSystemCalls =
+        needsFaultSupport(node, Capability.SYSTEM_CALLS) && !setup.keep();
+    settings = interceptsSystemCalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
-        watchesSyscalls
+        interceptsSystemCalls
             || needsFaultSupport(
                 node,
                 Capability.POWER_LOSS,
@@ -142,8 +143,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /**
-   * Chooses a container's command. Precedence: the role, the compose file, the image, the top-level
-   * {@code command}.
+   * Chooses a container's command. Takes the first that is defined: by the role, by the compose
+   * file, by the image, or by the description's top-level {@code command}.
    */
   private List<String> command(
       Optional<ComposeContainer> composeContainer,

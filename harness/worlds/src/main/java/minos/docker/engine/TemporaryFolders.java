@@ -18,7 +18,8 @@ public final class TemporaryFolders {
   private static final String SUFFIX_SEPARATOR = "+";
 
   /**
-   * Matches {@code minos-PURPOSE-OWNER+DIGITS}. Group 1 is the label of the {@link OwnerProcess}.
+   * Matches {@code minos-PURPOSE-OWNER+DIGITS}. Group 1 is the label of the {@link OwnerProcess}:
+   * {@code PID@START_TIME@MACHINE}.
    */
   private static final Pattern NAME_PATTERN = Pattern.compile("minos-[a-z]+-(\\d+@\\d+@.+)\\+\\d+");
 

@@ -59,7 +59,7 @@ public final class DockerObjectManager {
   private final Collection<String> networks = new ConcurrentLinkedQueue<>();
   private final DockerObjectRemover remover;
 
-  /** Creation holds the read lock; {@link #removeAll} holds the write lock. */
+  /** Concurrent creations share the read lock; {@link #removeAll} takes the write lock. */
   private final ReadWriteLock creationLock = new ReentrantReadWriteLock();
 
   private final AtomicInteger replacementCount = new AtomicInteger();
@@ -163,8 +163,8 @@ public final class DockerObjectManager {
 
   /**
    * Creates an empty volume for the tools that launch the server, if its clocks can be set or its
-   * system calls are watched. The node's sidecar container mounts the volume first, so Docker fills
-   * it from the sidecar's image.
+   * system calls are intercepted. The node's sidecar container mounts the volume first, so Docker
+   * fills it from the sidecar's image.
    */
   private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {

@@ -33,6 +33,7 @@ final class ProcessVdso implements AutoCloseable {
   private static final int SH_OFFSET = 24;
   private static final int SH_SIZE = 32;
   private static final int SH_LINK = 40;
+  private static final int ST_NAME = 0;
   private static final int ST_VALUE = 8;
 
   private final RandomAccessFile memory;
@@ -84,7 +85,7 @@ final class ProcessVdso implements AutoCloseable {
     if (!isPatched()) {
       patch();
     }
-    write(codeAddress, nanos); // ClockShiftCode begins with the offset
+    write(codeAddress, nanos); // The first 8 bytes of ClockShiftCode hold the clock offset.
   }
 
   /** Returns and clears the process's latest clock reading, in nanoseconds; 0 if there is none. */
@@ -147,7 +148,7 @@ final class ProcessVdso implements AutoCloseable {
         int symbolTable = elf.getInt(section + SH_OFFSET);
         int symbolTableEnd = symbolTable + elf.getInt(section + SH_SIZE);
         for (int symbol = symbolTable; symbol < symbolTableEnd; symbol += SYMBOL_BYTES) {
-          int nameOffset = stringTable + elf.getInt(symbol);
+          int nameOffset = stringTable + elf.getInt(symbol + ST_NAME);
           String name = text.substring(nameOffset, text.indexOf('\0', nameOffset));
           symbols.put(name, vdso.start() + elf.getLong(symbol + ST_VALUE));
         }

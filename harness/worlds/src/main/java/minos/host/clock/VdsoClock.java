@@ -69,7 +69,7 @@ public final class VdsoClock implements NodeClock {
    */
   public void selfTest() throws FaultNotInjected {
     shift(0); // patches the vDSO, so that it records readings
-    long unused = awaitReadingMillis();
+    long unused = awaitReadingMillis(); // throws if the server never reads the clock
     boolean usesWallClockTimers =
         Polling.until(
             DEADLINE_SAMPLING_TIME,
@@ -97,7 +97,7 @@ public final class VdsoClock implements NodeClock {
     }
   }
 
-  /** Takes the number of a system call, followed by its arguments in hexadecimal. */
+  /** The array holds a system call's number, followed by its arguments in hexadecimal. */
   private static boolean isFutexWithWallClockDeadline(String[] syscall) {
     if (!syscall[0].equals(FUTEX_SYSCALL_NUMBER)) {
       return false;
@@ -118,7 +118,8 @@ public final class VdsoClock implements NodeClock {
       }
       case ClockSetting.Jump(long millis) -> {
         String observation = shiftAndVerify(millis);
-        // Both offsets are the same, so this only reapplies the offset to new processes.
+        // A PeriodicShift alternates between two offsets. With equal ones, it only shifts the
+        // processes that have started since.
         periodicShift = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
         yield Evidence.of(observation);
       }

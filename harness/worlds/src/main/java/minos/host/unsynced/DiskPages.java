@@ -18,7 +18,7 @@ import minos.cluster.StoredFiles;
 final class DiskPages {
   static final int PAGE_BYTES = 4096;
 
-  /** A server that never syncs must not fill the heap. */
+  /** Limits the copied pages, so that a server that never syncs cannot fill the heap. */
   private static final int PAGES_MAX = 1 << 15;
 
   private static final byte[] ZEROS = new byte[PAGE_BYTES];
@@ -28,11 +28,8 @@ final class DiskPages {
 
   private final BitSet knownPages = new BitSet();
 
-  /**
-   * The content by page number. A known page without an entry is all zeros, as is common in
-   * preallocated logs.
-   */
-  private final NavigableMap<Integer, byte[]> content = new TreeMap<>();
+  /** A known page without an entry is all zeros, as is common in preallocated logs. */
+  private final NavigableMap<Integer, byte[]> contentByPage = new TreeMap<>();
 
   /** The number of pages needed for {@code bytes}. */
   static int pageCount(long bytes) {
@@ -48,7 +45,7 @@ final class DiskPages {
   void forget(long from, long to) {
     int first = pageAt(from);
     knownPages.clear(first, pageCount(to));
-    content.subMap(first, pageCount(to)).clear();
+    contentByPage.subMap(first, pageCount(to)).clear();
   }
 
   /** Marks the pages that lie entirely within a byte range as on-disk holes. */
@@ -80,10 +77,10 @@ final class DiskPages {
         if (!Arrays.equals(buffer, ZEROS)) {
           remaining -= PAGE_BYTES;
           if (remaining < 0) {
-            knownPages.set(0, page);
+            knownPages.set(0, page); // Only the pages before this one were handled.
             return remaining;
           }
-          content.put(page, buffer.clone());
+          contentByPage.put(page, buffer.clone());
         }
       }
       knownPages.set(0, pageCount(bytes));
@@ -96,11 +93,13 @@ final class DiskPages {
   /** Copies the unknown pages that overlap a range of bytes. */
   void rememberRange(Path file, long from, long to) throws IOException {
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      for (int page = pageAt(from); page < pageCount(to) && content.size() < PAGES_MAX; page++) {
+      for (int page = pageAt(from);
+          page < pageCount(to) && contentByPage.size() < PAGES_MAX;
+          page++) {
         if (!knownPages.get(page)) {
           byte[] copy = new byte[PAGE_BYTES];
           readPage(source, page, copy);
-          content.put(page, copy);
+          contentByPage.put(page, copy);
           knownPages.set(page);
         }
       }
@@ -121,7 +120,7 @@ final class DiskPages {
     long restored = 0;
     for (int page : candidates.stream().toArray()) {
       int length = (int) Math.min(PAGE_BYTES, bytes - (long) page * PAGE_BYTES);
-      byte[] onDiskPage = content.getOrDefault(page, ZEROS);
+      byte[] onDiskPage = contentByPage.getOrDefault(page, ZEROS);
       readPage(target, page, currentPage);
       if (!Arrays.equals(currentPage, 0, length, onDiskPage, 0, length)
           && losesPage.getAsBoolean()) {
@@ -143,11 +142,12 @@ final class DiskPages {
       source.seek(from);
       source.readFully(bytes);
     }
-    for (int page = pageCount(from); page < pageCount(to); page++) {
+    int firstWholePage = pageCount(from);
+    for (int page = firstWholePage; page < pageCount(to); page++) {
       int offsetInRange = (int) ((long) page * PAGE_BYTES - from);
       if (knownPages.get(page)) {
         System.arraycopy(
-            content.getOrDefault(page, ZEROS),
+            contentByPage.getOrDefault(page, ZEROS),
             0,
             bytes,
             offsetInRange,
@@ -167,7 +167,8 @@ final class DiskPages {
     for (int page : candidates.stream().toArray()) {
       readPage(source, page, currentPage);
       long start = (long) page * PAGE_BYTES;
-      long dataEnd = start + StoredFiles.written(currentPage);
+      int lengthWithoutTrailingZeros = StoredFiles.written(currentPage);
+      long dataEnd = start + lengthWithoutTrailingZeros;
       written += Math.max(0, Math.min(to, dataEnd) - Math.max(from, start));
     }
     return written;

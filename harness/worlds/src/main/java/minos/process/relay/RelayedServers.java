@@ -59,7 +59,7 @@ public final class RelayedServers implements Servers {
   private final Setup setup;
   private final ClusterPrograms programs;
   private final TcpRelay relay;
-  private final MessageLog log;
+  private final MessageLog messageLog;
   private final RelayedMessageLog relayLog;
   private final Function<String, ServerPlan> plans;
   private final ServerSupervisors supervisors;
@@ -90,8 +90,8 @@ public final class RelayedServers implements Servers {
     this.supervisors =
         new ServerSupervisors(setup, supervision, folder, locations(), plans, this::redirect);
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
-    this.log = new MessageLog(folder);
-    this.relayLog = new RelayedMessageLog(log, time, setup.nodes());
+    this.messageLog = new MessageLog(folder);
+    this.relayLog = new RelayedMessageLog(messageLog, time, setup.nodes());
     this.relay =
         new TcpRelay(
             time,
@@ -186,13 +186,14 @@ public final class RelayedServers implements Servers {
       Map<String, Integer> portNumbers = new LinkedHashMap<>();
       boolean areDerivedPortsFree = true;
       for (ServerPort port : ports) {
-        OptionalInt fixedPort = port.numberOnNode(nodeNumber, portNumbers);
+        OptionalInt prescribedPort = port.numberOnNode(nodeNumber, portNumbers);
         boolean isDerived = portNumbers.containsKey(port.base());
         if (isDerived) {
-          areDerivedPortsFree &= FreePorts.reserve(fixedPort.orElseThrow());
+          areDerivedPortsFree &= FreePorts.reserve(prescribedPort.orElseThrow());
         }
         portNumbers.put(
-            port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.allocate());
+            port.name(),
+            prescribedPort.isPresent() ? prescribedPort.getAsInt() : FreePorts.allocate());
       }
       if (areDerivedPortsFree) {
         return portNumbers;
@@ -279,7 +280,8 @@ public final class RelayedServers implements Servers {
           (mayBePeerOnLocalhost || server.address().equals(address))
               && server.ports().containsValue(target.getPort());
       if (server.relayPorts().containsValue(target.getPort())) {
-        // The connection goes to the relay already, which must listen now if the server does.
+        // No redirect is needed, but a relay port listens only while its server does. Bring the
+        // port up to date before the connection arrives.
         relay.ports().updateLinks(server.node());
       } else if (isTarget && !usesRelayPorts && !server.equals(caller)) {
         return OptionalInt.of(relay.portForRedirect(caller.node(), server, target));
@@ -354,6 +356,7 @@ public final class RelayedServers implements Servers {
     return programs.exits();
   }
 
+  /** The files that the servers leave behind: core dumps and data folders. */
   @Override
   public Map<String, Path> remains() {
     Map<String, Path> paths = new TreeMap<>(programs.coreDumps());
@@ -370,7 +373,7 @@ public final class RelayedServers implements Servers {
   public void collectLogs(Path target) throws IOException {
     relayLog.close();
     Files.createDirectories(target);
-    log.copyTo(target);
+    messageLog.copyTo(target);
     programs.copyOutput(target);
     for (ServerLocation location : locationsByNode.values()) {
       ServerLogCollector.copy(

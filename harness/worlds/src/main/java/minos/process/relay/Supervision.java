@@ -5,6 +5,7 @@ package minos.process.relay;
  * #FULL}.
  */
 public enum Supervision {
+  /** Denies the servers io_uring and AIO, so that Minos sees their syncs. */
   FULL,
   /** Servers may use io_uring and AIO, whose syncs Minos cannot see. */
   WITH_ASYNCHRONOUS_IO,

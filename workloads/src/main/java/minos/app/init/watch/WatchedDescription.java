@@ -138,7 +138,7 @@ public final class WatchedDescription {
       List<String> variants =
           placeholders.generalize(replaceDataPaths(paths, contents), /* mayRename= */ false);
       for (int i = 0; i < servers.size(); i++) {
-        // The last variant applies to all remaining servers.
+        // There is one variant per server, or fewer: the last then applies to the later servers.
         int variantIndex = Math.min(i, variants.size() - 1);
         String name =
             (variants.size() == 1 ? "" : "n" + (variantIndex + 1) + "-")
@@ -196,9 +196,10 @@ public final class WatchedDescription {
   }
 
   /**
-   * Rewrites the member template (one entry of a peer list) to use the ports of Minos' TCP relay
-   * ({@code {peer.link}}) if Minos cannot redirect connections, as in a default container. Skipped
-   * with {@code {members}}, where a server would try to bind its own relay port.
+   * Where Minos cannot redirect connections, as in a default container, points the member template
+   * (one entry of a peer list) at its TCP relay: {@code {peer}} becomes {@code {peer.link}}. Does
+   * nothing if a template uses {@code {members}}: that list includes the server itself, which would
+   * try to bind its own relay port.
    */
   private static String withRelayPorts(String member, String allTemplates) {
     boolean needsRelayPorts =
@@ -248,21 +249,23 @@ public final class WatchedDescription {
   }
 
   /**
-   * The first server often uses a default port. Makes that port explicit in the command {@code
-   * first}, by copying the option from the last server's command.
+   * The first server often uses a default port. Makes that port explicit in its command, by copying
+   * the option from the last server's command.
    */
-  private void addMissingPortOptions(List<String> first, List<String> last) {
-    for (int i = 1; i < last.size(); i++) {
+  private void addMissingPortOptions(List<String> firstCommand, List<String> lastCommand) {
+    for (int i = 1; i < lastCommand.size(); i++) {
       for (List<Integer> portByServer : ports.names().stream().map(ports::portsNamed).toList()) {
         String firstServerPort = portByServer.getFirst().toString();
-        String argument = last.get(i).replace(portByServer.getLast().toString(), firstServerPort);
-        boolean containsPort = !argument.equals(last.get(i));
-        if (containsPort && !first.toString().contains(firstServerPort)) {
-          boolean isOptionValue = last.get(i - 1).startsWith("-") && !argument.startsWith("-");
+        String argument =
+            lastCommand.get(i).replace(portByServer.getLast().toString(), firstServerPort);
+        boolean containsPort = !argument.equals(lastCommand.get(i));
+        if (containsPort && !firstCommand.toString().contains(firstServerPort)) {
+          boolean isOptionValue =
+              lastCommand.get(i - 1).startsWith("-") && !argument.startsWith("-");
           int optionIndex = isOptionValue ? i - 1 : i;
-          first.addAll(
-              Math.min(optionIndex, first.size()),
-              isOptionValue ? List.of(last.get(optionIndex), argument) : List.of(argument));
+          firstCommand.addAll(
+              Math.min(optionIndex, firstCommand.size()),
+              isOptionValue ? List.of(lastCommand.get(optionIndex), argument) : List.of(argument));
         }
       }
     }

@@ -97,6 +97,7 @@ final class RepeatedValueNumbering {
     Write write = numbered.findWrite(key, element).orElseThrow();
     Optional<Write> previous =
         previousElement == null ? Optional.empty() : numbered.findWrite(key, previousElement);
+    // A write's index and isLast refer to the appends of its transaction to this key.
     if (previous.isEmpty() || previous.get().isLast()) {
       return write.index() == 0;
     }

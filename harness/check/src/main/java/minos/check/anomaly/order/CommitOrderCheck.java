@@ -14,8 +14,9 @@ import minos.check.anomaly.transaction.Transactions;
 
 /**
  * Replays transactions in a given order and applies an isolation level's commit test to each
- * (Crooks et al. 2017). This verifies the order independently of the search that found it. A valid
- * verdict requires an order that passes.
+ * (Crooks et al. 2017): whether the level allows its reads and writes at that position. This
+ * verifies the order independently of the search that found it. A valid verdict requires an order
+ * that passes.
  *
  * <p>Read atomic and causal consistency have no commit test here, so the serializability test is
  * used. If that fails, {@link minos.check.anomaly.checker.VisibilityCheck} decides.
@@ -32,7 +33,7 @@ public final class CommitOrderCheck {
   private final Isolation isolation;
   private final boolean[] committed;
 
-  /** The current value of each key. A history uses either lists or registers. */
+  /** The current list of each key; a history of registers uses {@link #registers} instead. */
   private final CommittedLists lists;
 
   private final int[] registers;
@@ -53,7 +54,7 @@ public final class CommitOrderCheck {
   private final boolean[] isReplayed;
 
   /** For each transaction, the number of the first commit after its snapshot; 0 until it begins. */
-  private final int[] snapshotAt;
+  private final int[] firstUnseenCommit;
 
   /** How many transactions at the start of {@link #byCompletion} have been replayed. */
   private int replayedPrefix;
@@ -70,7 +71,7 @@ public final class CommitOrderCheck {
    * Prepares a replay.
    *
    * @param wasObserved whether a transaction of unknown outcome counts as committed rather than
-   *     aborted. Ignored under read uncommitted
+   *     aborted; under read uncommitted, it never does
    */
   public CommitOrderCheck(
       Transactions transactions, Isolation isolation, IntPredicate wasObserved) {
@@ -80,11 +81,11 @@ public final class CommitOrderCheck {
     int size = transactions.size();
     committed = new boolean[size];
     for (int transaction = 0; transaction < size; transaction++) {
-      boolean isSeen =
+      boolean countsAsCommitted =
           isolation.level() != Level.READ_UNCOMMITTED
               && !transactions.isAborted(transaction)
               && wasObserved.test(transaction);
-      committed[transaction] = transactions.isCommitted(transaction) || isSeen;
+      committed[transaction] = transactions.isCommitted(transaction) || countsAsCommitted;
     }
     lists = new CommittedLists(transactions);
     registers = new int[transactions.hasListValues() ? 0 : transactions.keyCount()];
@@ -92,7 +93,7 @@ public final class CommitOrderCheck {
     initialValues = registers.clone();
     lastCommitByKey = new int[transactions.keyCount()];
     isReplayed = new boolean[size];
-    snapshotAt = new int[size];
+    firstUnseenCommit = new int[size];
     byCompletion = transactions.byCompletion();
     // Each of these two arrays is empty unless the isolation requires its order.
     completedBefore = new int[isolation.order() == Order.REALTIME ? size : 0];
@@ -153,7 +154,7 @@ public final class CommitOrderCheck {
   }
 
   private boolean tryBegin(int transaction) {
-    snapshotAt[transaction] = commitCount + 1;
+    firstUnseenCommit[transaction] = commitCount + 1;
     boolean inOrder =
         switch (isolation.order()) {
           case NONE -> true;
@@ -245,7 +246,7 @@ public final class CommitOrderCheck {
 
   private boolean tryCommit(int transaction) {
     boolean allowsWriteConflicts = isolation.level() == Level.PREFIX;
-    boolean hasBegun = snapshotAt[transaction] != 0;
+    boolean hasBegun = firstUnseenCommit[transaction] != 0;
     // A read that includes the transaction's own appends fixes their final position in the list.
     // Another commit may have taken that position since the snapshot, so check the reads again.
     boolean needsRecheck = allowsWriteConflicts && transactions.hasListValues();
@@ -260,7 +261,8 @@ public final class CommitOrderCheck {
         continue;
       }
       boolean otherWroteSinceSnapshot =
-          lastCommitByKey[key] >= snapshotAt[transaction] && lastCommitByKey[key] < commitCount;
+          lastCommitByKey[key] >= firstUnseenCommit[transaction]
+              && lastCommitByKey[key] < commitCount;
       if (otherWroteSinceSnapshot && !allowsWriteConflicts) {
         return false;
       }
