@@ -15,6 +15,8 @@ public final class StateMachine {
   private final NamedObjects store;
   private final ClientSessions sessions;
   private long appliedIndex;
+
+  /** Told about each change in advance, so that it can still encode the old state. */
   private Optional<SnapshotEncoder> activeSnapshot = Optional.empty();
 
   public StateMachine(RaftRules rules) {
@@ -87,6 +89,7 @@ public final class StateMachine {
         : Optional.empty();
   }
 
+  /** Classifies a change for the flaws that execute only some kinds of retries again. */
   private static ClientRules.Nature changeKind(Change change) {
     return switch (change) {
       case Change.CompareAndSet cas -> ClientRules.Nature.COMPARES;
@@ -130,7 +133,8 @@ public final class StateMachine {
     activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(sessionId, session));
     session.touch(sessions.timeNanos());
     session.acknowledge(acknowledgedUpTo);
-    if (!rules.mayExecute(session.wasExecutedOrAcknowledged(sequence), changeKind(change))) {
+    boolean isRetry = session.wasExecutedOrAcknowledged(sequence);
+    if (!rules.mayExecute(isRetry, changeKind(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }
     activeSnapshot.ifPresent(encoder -> store.affectedNames(change).forEach(encoder::beforeChange));

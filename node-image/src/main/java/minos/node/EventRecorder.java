@@ -28,11 +28,11 @@ import minos.raft.TermAndVote;
  * Records a real or simulated server's events as metrics and in the event log; some also go to the
  * console log. Thread-safe.
  *
- * <p>At most one commit per second gets an event of its own. But the latest commit is always
- * recorded before an event of another kind.
+ * <p>Commits are sampled: at most one per second is recorded, plus the latest commit before each
+ * event of another kind. An entry counts as committed when it is applied.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
-  private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long COMMIT_SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeId self;
   private final ServerCounters counters = new ServerCounters();
@@ -163,7 +163,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     term = Math.max(term, entry.term());
     long now = clock.getAsLong();
     boolean isFirstCommit = lastRecordedCommitNanos == Long.MIN_VALUE;
-    if (isFirstCommit || now - lastRecordedCommitNanos >= COMMIT_INTERVAL_NANOS) {
+    if (isFirstCommit || now - lastRecordedCommitNanos >= COMMIT_SAMPLE_INTERVAL_NANOS) {
       lastRecordedCommitNanos = now;
       flushCommitEvent();
     }

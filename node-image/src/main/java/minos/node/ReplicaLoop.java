@@ -268,12 +268,12 @@ final class ReplicaLoop {
   }
 
   /** Wakes the loop's thread at this deadline, unless it wakes earlier anyway. */
-  private void wakeUpAt(long deadline) {
-    boolean sooner = deadline < wakeUpAtNanos;
+  private void wakeUpAt(long deadlineNanos) {
+    boolean sooner = deadlineNanos < wakeUpAtNanos;
     boolean isLoopThread = Thread.currentThread().equals(loopThread);
-    // Only the loop's thread may postpone its wake-up.
+    // Any thread may move the wake-up earlier, but only the loop's thread may postpone it.
     if (sooner || isLoopThread) {
-      wakeUpAtNanos = deadline;
+      wakeUpAtNanos = deadlineNanos;
     }
     if (sooner && !isLoopThread) {
       LockSupport.unpark(loopThread);

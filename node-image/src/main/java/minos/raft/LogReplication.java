@@ -81,6 +81,7 @@ final class LogReplication {
     long nextIndex = progress.nextIndex();
     int maxBytes = server.config().batching().maxBytes();
     boolean tooLarge = Log.entryBytes(server.log().entryAt(nextIndex)) > maxBytes;
+    // Under correct rules, this is nextIndex: no entry is skipped, however large.
     long firstIndex = Math.min(rules.sendsFrom(nextIndex, tooLarge), server.log().lastIndex());
     List<Entry> batch = server.log().entriesFrom(firstIndex, maxBytes);
     emitAppend(leadership, peer, nextIndex - 1, batch);
@@ -181,8 +182,8 @@ final class LogReplication {
             server.commitIndex(),
             leadership.reads().newestRound());
     long logWrite = server.unsyncedWrites().pendingLogWrite(server.log().lastIndex());
-    server.emit(
-        new Effect.Send(peer, request, /* afterWrite= */ rules.appendLeavesAfter(logWrite)));
+    long writeToAwait = rules.appendLeavesAfter(logWrite); // 0 (none) under correct rules
+    server.emit(new Effect.Send(peer, request, writeToAwait));
   }
 
   /** Keeps replicating in the new term after being deposed. Only planted flaws do this. */
@@ -254,16 +255,14 @@ final class LogReplication {
           reply.index(),
           server.log().lastIndex(),
           "a follower must not acknowledge entries that the leader lacks");
-      progress.onAcknowledged(
-          reply.index(),
-          rules.matchAfter(progress.matchIndex(), reply.index()),
-          leadership.reads().newestRound());
+      long newMatchIndex = rules.matchAfter(progress.matchIndex(), reply.index());
+      progress.onAcknowledged(reply.index(), newMatchIndex, leadership.reads().newestRound());
     } else if (rules.retries()) {
       if (reply.index() < progress.matchIndex()) {
         onAcknowledgedEntryRejected(leadership, progress, reply);
       }
-      long hintIndex = rules.mayAgreeUpTo(progress.matchIndex(), reply.index());
-      boolean needsProbe = progress.onRejected(hintIndex);
+      long lastPossibleMatch = rules.mayAgreeUpTo(progress.matchIndex(), reply.index());
+      boolean needsProbe = progress.onRejected(lastPossibleMatch);
       if (needsProbe) {
         probeAgain(leadership, follower, progress);
       }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * One server's state (figure 2 of the Raft paper) and its transitions, shared by all parts of the
- * protocol. Each transition emits its effects.
+ * protocol. Each transition emits its effects. A "ballot" is a term and vote.
  *
  * <p>The file is long because almost every transition involves several fields (term, log, commit
  * index, membership); a split would scatter their invariants.
@@ -23,7 +23,7 @@ final class ServerState {
   /** Entries of the log for which no disk write has been emitted yet. */
   private final List<Entry> unwrittenEntries = new ArrayList<>();
 
-  private final long damagedInTerm; // when the log was last found damaged; 0 if never
+  private final long damagedInTerm; // the term when log damage was last found; 0 if never
   private final MembershipHistory memberships;
   private Membership membership;
   private Quorum quorum;

@@ -59,6 +59,7 @@ final class UnsyncedWrites {
    * Stops counting entries from this index on as durable or pending, because they were replaced.
    */
   private void invalidateFrom(long index) {
+    // Unless a bug was planted in the rules, writtenAfterReplacing caps an index at index - 1.
     durableIndex = rules.writtenAfterReplacing(durableIndex, index);
     // Rotate once through the queue, and cap the last index of each pending write.
     int count = pendingAppends.size();

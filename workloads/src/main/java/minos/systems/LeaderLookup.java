@@ -28,7 +28,8 @@ public final class LeaderLookup implements AutoCloseable {
    * Creates a lookup for nodes in containers.
    *
    * @param endpoints HTTP address of each node, by its name
-   * @param containerHttp used for nodes that are partitioned from their clients
+   * @param containerHttp reaches a node from inside its container, if it is partitioned from its
+   *     clients
    */
   public LeaderLookup(
       Map<String, InetSocketAddress> endpoints,

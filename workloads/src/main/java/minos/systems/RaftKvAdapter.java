@@ -62,7 +62,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
         setup.deployment().flaws().stream()
             .findFirst()
             .flatMap(Flaws::byId)
-            .map(RaftRules.class::cast) // a flaw is a variant of the rules
+            .map(RaftRules.class::cast) // a flaw (planted bug) is a variant of the rules
             .orElse(RaftRules.OF_THE_PAPER);
     if (needsFaultCommands(setup)) {
       Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
@@ -117,7 +117,8 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   }
 
   /**
-   * Prepares the clock faults on machines, and returns those that do not work there, with reasons.
+   * The faults that turn out to be unavailable, with reasons. On machines, this prepares the clock
+   * faults to see which of them work.
    */
   @Override
   public Map<Capability, String> lacks() {

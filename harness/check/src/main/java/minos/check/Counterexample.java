@@ -19,7 +19,8 @@ import minos.model.Model;
  *     list may be incomplete, and it ignores indeterminate operations that no result depends on
  * @param certificate the violated rule and the operations involved
  * @param explanation a step-by-step explanation; computed on demand
- * @param order the longest legal ordering of these operations; empty if none is known
+ * @param order the longest legal order of some of the contradictory operations; empty if none is
+ *     known
  */
 public record Counterexample(
     Operation refused,

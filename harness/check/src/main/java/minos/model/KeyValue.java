@@ -42,6 +42,7 @@ public final class KeyValue extends OneValue {
     return "key-value";
   }
 
+  /** The kind of the operation with this name; empty if the model has no such operation. */
   @Override
   public Optional<Deed> deed(String f) {
     return switch (f) {

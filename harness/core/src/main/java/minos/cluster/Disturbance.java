@@ -9,6 +9,7 @@ import java.util.TreeSet;
  * A packet fault between some nodes and their peers; client traffic is unaffected. It applies in
  * both directions unless its {@link Trouble#isOneWay() kind is one-way}.
  *
+ * @param trouble the kind of packet fault, such as loss
  * @param amounts the fault's strength by node, in {@link Trouble#unit()}
  */
 public record Disturbance(Trouble trouble, Map<String, Long> amounts) {

@@ -54,7 +54,7 @@ public interface SystemCalls {
       return remedy;
     }
 
-    /** Whether the survival of this data can hide a missing fsync from a power loss. */
+    /** Whether a missing fsync may go unnoticed because this data survives. */
     public boolean mayHideMissingSync() {
       return this != FOLDER_RENAME && this != FAILED_SYNC;
     }
@@ -93,8 +93,8 @@ public interface SystemCalls {
   void injectAtCall() throws FaultNotInjected;
 
   /**
-   * Marks the node as the stable leader of a working cluster. Its calls then count as routine,
-   * unlike calls during an election, catch-up or recovery.
+   * Sets whether the node is the stable leader of a working cluster. If so, its calls count as
+   * routine, unlike calls during an election, catch-up or recovery.
    */
   void setSteadyLeader(boolean isSteady);
 

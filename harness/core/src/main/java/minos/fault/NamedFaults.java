@@ -21,7 +21,7 @@ import minos.text.ClosestMatch;
 /**
  * A name in {@code --faults}, and the faults that it selects. {@code partition} selects all shapes,
  * and a shape is drawn each time; {@code partition-ring} selects one shape. A name can also select
- * a family: the types that one operation heals together.
+ * a family: the fault types that are healed together.
  *
  * @param faults not empty; each has an effect on the cluster
  */
@@ -48,14 +48,14 @@ public record NamedFaults(String name, List<Fault> faults) {
     return types;
   }
 
-  /** Descriptions by label of the shapes, which all types of partition between nodes share. */
+  /** Descriptions of the partition shapes, by label. All partitions between nodes share them. */
   public static Map<String, String> shapeSummaries() {
     return variantSummaries(BuiltInFaultType.PARTITION);
   }
 
   /**
-   * Descriptions of the targets by label, with kills as the example. All faults except node
-   * partitions share these targets.
+   * Descriptions of the targets by label, with kills as the example. All faults except partitions
+   * between nodes share these targets.
    */
   public static Map<String, String> targetSummaries() {
     return variantSummaries(BuiltInFaultType.KILL);
@@ -228,8 +228,8 @@ public record NamedFaults(String name, List<Fault> faults) {
     if (faults.contains(fault.unresolved()) || fault.type().label().equals(name)) {
       return true;
     }
-    // The targets cannot be compared if the fault lists its nodes, or if only the selected faults
-    // are confined to a role.
+    // The targets cannot be compared if the fault lists its nodes, or if the selected faults are
+    // confined to a role and this fault is not.
     boolean comparesOnlyTypes =
         fault.target() instanceof ExplicitTargetNodes
             || (fault.role().isEmpty() && faults.getFirst().role().isPresent());

@@ -65,8 +65,9 @@ record VerdictRenderer(Outcome outcome) {
         findings.isEmpty()
             ? List.of()
             : StoreFailure.forCheck(check).stream()
-                .map(
-                    it -> new Verdict(validity, it.label(), List.of(reasons.getFirst()), List.of()))
+                .map(it ->
+                    new Verdict(
+                        validity, it.label(), List.of(reasons.getFirst()), /* parts= */ List.of()))
                 .toList();
     return new Verdict(
         validity,

@@ -53,7 +53,7 @@ public record RecordedRun(
     boolean scriptRepeats = test.faults().script().filter(FaultScript::repeats).isPresent();
     // Ballast starts halfway through the run, but at once with one node or a repeating script.
     boolean mayBallastStartHalfway = test.deployment().nodes() > 1 && !scriptRepeats;
-    // It often starts at once for a store with slow failover, too; wroteBallast covers that case.
+    // With slow failover, ballast often starts at once, too; wroteBallast covers that case.
     boolean endedBeforeBallast =
         mayBallastStartHalfway && lastOpNanos < test.time().toNanos() / 2 && !wroteBallast;
     Map<String, String> withoutBallast = new TreeMap<>(settings.values());
@@ -66,7 +66,8 @@ public record RecordedRun(
   private static List<FaultScript.Entry> faults(RunFolder folder, RunInfo info)
       throws FileAccessException {
     Test test = info.test();
-    // A scenario's nodes and times vary between runs; any other script says what was injected.
+    // A script says exactly what was injected, unless it is a scenario: one that repeats or
+    // follows the leader, so that its nodes and times vary between runs.
     if (test.faults().script().filter(script -> !script.isScenario()).isPresent()) {
       return test.faults().script().get().entries();
     }

@@ -40,15 +40,17 @@ public record NodeSwitchingGenerator(
     };
   }
 
+  /** The follow-ups of a successful operation, spread over the nodes. */
   @Override
   public List<Invocation> after(Invocation succeeded) {
     List<Invocation> followUps = operations.after(succeeded);
-    int first = seed.child("after").below(nodes.size());
+    int firstNode = seed.child("after").below(nodes.size());
     return IntStream.range(0, followUps.size())
-        .mapToObj(i -> routeTo(nodes.get((first + i) % nodes.size()), followUps.get(i)))
+        .mapToObj(i -> routeTo(nodes.get((firstNode + i) % nodes.size()), followUps.get(i)))
         .toList();
   }
 
+  /** The workload's additional final reads, at every node. */
   @Override
   public Generator last() {
     return atEachNode(nodes, operations.last());
@@ -80,7 +82,7 @@ public record NodeSwitchingGenerator(
         && !invocation.f().endsWith("-all");
   }
 
-  /** A copy that the client sends to this node. */
+  /** A copy that makes the client switch to this node. */
   public static Invocation routeTo(String node, Invocation invocation) {
     Map<String, Object> extra = new HashMap<>(invocation.extra());
     extra.put(Client.CONTINUE_AT, node);

@@ -54,6 +54,7 @@ final class ExecutedOperations {
     Map<Integer, Integer> remainingByClient = new HashMap<>();
     schedule.ops().forEach(op -> remainingByClient.merge(op.process(), 1, Integer::sum));
     for (Operation operation : run.history().operations()) {
+      // As in Jepsen, the process numbers of one client differ by multiples of the client count.
       int client = operation.process() % schedule.clientCount();
       // Each client runs its scheduled operations first, then final reads.
       int scheduledOpsLeft = remainingByClient.merge(client, -1, Integer::sum);
@@ -94,9 +95,9 @@ final class ExecutedOperations {
             .allMatch(executed ->
                 executed.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
     RunSchedule renumbered = scheduleOf(subset, renumberByNode());
-    return hasExplicitNodes || renumbered.clientCount() > schedule.clientCount()
-        ? scheduleOf(subset, Executed::client)
-        : renumbered;
+    boolean keepsClientNumbers =
+        hasExplicitNodes || renumbered.clientCount() > schedule.clientCount();
+    return keepsClientNumbers ? scheduleOf(subset, Executed::client) : renumbered;
   }
 
   private RunSchedule scheduleOf(List<Executed> subset, ToIntFunction<Executed> clientOf) {

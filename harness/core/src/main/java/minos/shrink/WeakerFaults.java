@@ -20,7 +20,8 @@ import minos.fault.schedule.FaultScript;
 
 /**
  * Replaces faults with weaker ones. The weakest fault that still triggers a bug shows what kind of
- * bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss.
+ * bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss. The
+ * {@code _AT_CALL} faults strike at a system call.
  */
 public final class WeakerFaults {
   /** For each fault type, its weakest replacement comes first. */
@@ -97,8 +98,9 @@ public final class WeakerFaults {
   }
 
   /**
-   * Returns variants of the schedule with fewer or weaker {@linkplain FaultGroups groups of
-   * faults}, the fewest groups first.
+   * Returns variants of the schedule with fewer or weaker {@linkplain FaultGroups groups of faults}
+   * (types that reveal the same bugs): first each group alone, then all groups but one, then plain
+   * kills.
    */
   static List<Reduction> groupReductions(RunSchedule schedule) {
     List<FaultScript.Entry> all = schedule.faults();
@@ -121,9 +123,9 @@ public final class WeakerFaults {
 
   /**
    * If the schedule has only network faults, only pauses or only kills, returns a variant for each
-   * of the other two groups, labeled with that group. A variant keeps only the longest fault, and
-   * replaces it with a fault of the new group on one node. Network faults never become pauses,
-   * since a pause is the stronger fault.
+   * of the other two groups of faults, labeled with that group. A variant keeps only the longest
+   * fault, and replaces it with a fault of the new group on one node. Network faults never become
+   * pauses, since a pause is the stronger fault.
    */
   static List<Reduction> variantsInOtherGroups(RunSchedule schedule) {
     List<String> originalGroups = groupsOf(schedule.faults());
@@ -143,8 +145,8 @@ public final class WeakerFaults {
       boolean isSameOrStronger = FaultGroups.selfAndWeaker(group).containsAll(originalGroups);
       if (!isSameOrStronger) {
         Fault onOneNode = type.findByTarget(ONE_NODE_TARGET).orElseThrow();
-        FaultScript.Entry swapped = longest.withFault(onOneNode).withLeader(Optional.empty());
-        variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));
+        FaultScript.Entry replaced = longest.withFault(onOneNode).withLeader(Optional.empty());
+        variants.add(new Reduction(group, schedule.withFaults(List.of(replaced))));
       }
     }
     return List.copyOf(variants);

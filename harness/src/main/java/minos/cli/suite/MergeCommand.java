@@ -103,9 +103,10 @@ public final class MergeCommand implements Callable<Integer> {
 
   private static SuiteFolder newestSuite(Path results) throws BadArguments, FileAccessException {
     List<SuiteFolder> suites = new ArrayList<>();
-    for (Path name : RunFolder.foldersIn(results.resolve("suites"))) {
-      suites.addAll(SuiteFolder.all(results, name.getFileName().toString()));
+    for (Path folder : RunFolder.foldersIn(results.resolve("suites"))) {
+      suites.addAll(SuiteFolder.all(results, folder.getFileName().toString()));
     }
+    // The names of these folders begin with a timestamp.
     return suites.stream()
         .max(Comparator.comparing(each -> each.path().getFileName().toString()))
         .orElseThrow(() ->
@@ -113,12 +114,12 @@ public final class MergeCommand implements Callable<Integer> {
                 results + " has no suites/*/*/suite.json; name the folder that --results named"));
   }
 
-  private void copyRuns(Path from, SuiteReport shardReport) throws FileAccessException {
+  private void copyRuns(Path runsFolder, SuiteReport shardReport) throws FileAccessException {
     for (CaseReport caseReport : shardReport.cases()) {
       for (CaseRunResult attempt : caseReport.attempts()) {
         if (attempt.folder().isPresent()) {
-          Path run = from.resolve(attempt.folder().get()).normalize();
-          boolean isInsideShard = run.startsWith(from.normalize());
+          Path run = runsFolder.resolve(attempt.folder().get()).normalize();
+          boolean isInsideShard = run.startsWith(runsFolder.normalize());
           if (isInsideShard && Files.isDirectory(run)) {
             CiReportFolder.copy(run, results.folder().resolve(attempt.folder().get()));
           }

@@ -25,12 +25,12 @@ public record OperationStatistics(
   public static OperationStatistics of(List<OperationSpan> spans) {
     Map<Op.Type, Long> counts = new TreeMap<>();
     Map<String, List<Long>> okLatencies = new TreeMap<>();
-    long start = Long.MAX_VALUE;
-    long end = 0;
+    long firstStartNanos = Long.MAX_VALUE;
+    long lastEndNanos = 0;
     for (OperationSpan span : spans) {
       counts.merge(span.outcome(), 1L, Long::sum);
-      start = Math.min(start, span.startTime());
-      end = Math.max(end, span.lastKnownTime());
+      firstStartNanos = Math.min(firstStartNanos, span.startTime());
+      lastEndNanos = Math.max(lastEndNanos, span.lastKnownTime());
       if (span.outcome() == Op.Type.OK) {
         okLatencies
             .computeIfAbsent(span.invocation().f(), f -> new ArrayList<>())
@@ -43,7 +43,7 @@ public record OperationStatistics(
         counts.getOrDefault(Op.Type.OK, 0L),
         counts.getOrDefault(Op.Type.FAIL, 0L),
         counts.getOrDefault(Op.Type.INFO, 0L),
-        Math.max(0, end - start),
+        Math.max(0, lastEndNanos - firstStartNanos),
         Percentiles.of(okLatencies.values().stream().flatMap(List::stream).toList()),
         latencies);
   }

@@ -15,7 +15,10 @@ import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 import minos.text.TextTable;
 
-/** Formats the smallest contradiction for a terminal and for {@code counterexample.txt}. */
+/**
+ * Formats the smallest contradiction for a terminal and for {@code counterexample.txt}. {@link
+ * Paint#harmless} escapes control characters in text from the store.
+ */
 final class ContradictionText {
   private static final List<String> HEADINGS =
       List.of("from", "to", "process", "node", "op", "result");
@@ -90,7 +93,7 @@ final class ContradictionText {
     List<String> table = TextTable.formatRows(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
-      String line = INDENT + table.get(i + 1);
+      String line = INDENT + table.get(i + 1); // row 0 holds the headings
       boolean isIllegal = contradiction.illegalIndex() == shown.get(i).index();
       lines.add(isIllegal ? paint.refused(line + "   <- fits no order") : line);
     }

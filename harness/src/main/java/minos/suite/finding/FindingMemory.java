@@ -13,8 +13,8 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   public static final FindingMemory EMPTY = new FindingMemory(List.of(), List.of());
 
   /**
-   * The accepted risk of calling a buggy commit good. It holds even if the bug's failure rate is at
-   * its lower confidence bound.
+   * The accepted risk of calling a buggy commit good. The calculation assumes that the bug's
+   * failure rate is at its lower confidence bound.
    */
   private static final double FALSE_GOOD_COMMIT_RISK = 0.1;
 
@@ -44,7 +44,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   /**
    * The latest commit believed to be free of the bug. One clean night may be luck, so this walks
    * back until enough runs with the bug's faults have passed. Example: a bug that fails 6 of 30
-   * runs needs 24 passes.
+   * runs needs 24 passes. The walk also ends at a night in which the bug was declared gone.
    */
   public Optional<String> lastGoodCommit(TrackedFinding finding) {
     Night firstFailingNight = finding.span().first();

@@ -40,10 +40,8 @@ public final class GitHubAnnotations {
   }
 
   private static String annotation(String title, String message) {
-    return "::error title="
-        + escaped(title).replace(":", "%3A").replace(",", "%2C")
-        + "::"
-        + escaped(message);
+    String escapedTitle = escaped(title).replace(":", "%3A").replace(",", "%2C");
+    return "::error title=" + escapedTitle + "::" + escaped(message);
   }
 
   private static String escaped(String text) {

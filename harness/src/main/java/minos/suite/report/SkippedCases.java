@@ -22,7 +22,7 @@ public record SkippedCases(int count, String reason) {
   private static final Pattern REFUSED_OPTION =
       Pattern.compile("(?<prefix>--[\\w-]+ )(?<value>\\S+)(?<suffix>: .*)", Pattern.DOTALL);
 
-  /** The text before and after the option's value. Without a value, the suffix is empty. */
+  /** The text before and after the option's value. A reason that names no option is all prefix. */
   private record Cause(String prefix, String suffix) {
 
     String withValues(List<String> values) {

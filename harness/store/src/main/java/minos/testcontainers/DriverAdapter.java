@@ -24,10 +24,10 @@ final class DriverAdapter implements StoreAdapter {
   private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
   /** A read of the key "probe"; it is not part of any history. */
-  private static final Op PROBE =
+  private static final Op READINESS_READ =
       new Op(
           /* index= */ 0,
           /* time= */ 0,
@@ -81,21 +81,21 @@ final class DriverAdapter implements StoreAdapter {
   /** Whether any node answers a read; in many stores only the leader does. */
   @Override
   public boolean isReady() {
-    return ParallelTasks.map(servers, RuntimeException.class, this::answersProbe).contains(true);
+    return ParallelTasks.map(servers, RuntimeException.class, this::answersRead).contains(true);
   }
 
-  private boolean answersProbe(DriverSettings.Server server) {
+  private boolean answersRead(DriverSettings.Server server) {
     FutureTask<Boolean> read =
         new FutureTask<>(() -> {
           try (StoreConnection connection = opener.open(server)) {
-            Object unused = connection.perform(PROBE);
+            Object unused = connection.perform(READINESS_READ);
             return true;
           }
         });
     // Uses a separate thread, since the driver may have no timeout.
     Thread.ofPlatform().daemon().name("probe " + server.node()).start(read);
     try {
-      return read.get(PROBE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return read.get(READ_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       lastError =
           server.node() + ": " + String.valueOf(e.getCause()).lines().findFirst().orElse("");

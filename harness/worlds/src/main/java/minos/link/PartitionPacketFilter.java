@@ -25,7 +25,7 @@ public final class PartitionPacketFilter {
   private final long[][] droppedPackets;
 
   /**
-   * Creates the filter for a grudge.
+   * Creates the filter for a grudge (the links to cut).
    *
    * @param nodes the node names, in index order
    * @param startNanos the start time of the partition, in nanoseconds
@@ -107,7 +107,9 @@ public final class PartitionPacketFilter {
     return lines;
   }
 
-  /** Checks each link against the grudge with a test packet, and returns lines of evidence. */
+  /**
+   * Checks each link against the grudge with a probe (test packet), and returns lines of evidence.
+   */
   List<String> probe(long nowNanos) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     int clientsIndex = nodes.size();

@@ -37,7 +37,7 @@ final class ProcessNode implements ServerNode {
 
   private final ProcessDiagnostics diagnostics;
   private final VdsoClock clock;
-  private final Optional<SupervisedServer> supervisedServer;
+  private final Optional<SupervisedServer> supervisedServer; // if system calls are intercepted
 
   private @Nullable RunningProgram current;
   private boolean shouldRun;
@@ -271,7 +271,7 @@ final class ProcessNode implements ServerNode {
   @Override
   public boolean preparePowerLoss() throws FaultNotInjected {
     saboteur().pauseAndStall();
-    return true;
+    return true; // the caller must resume the node
   }
 
   @Override

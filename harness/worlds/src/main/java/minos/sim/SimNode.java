@@ -31,7 +31,7 @@ final class SimNode<P extends SimProgram> implements Node {
 
   private @Nullable SimProcess process;
   private @Nullable P program;
-  private int incarnation;
+  private int incarnation; // the number of starts so far
   private final List<String> crashes = new ArrayList<>();
   private OptionalLong firstCrashNanos = OptionalLong.empty();
 
@@ -157,7 +157,7 @@ final class SimNode<P extends SimProgram> implements Node {
     return machine;
   }
 
-  /** Injects disk faults, given as text commands. */
+  /** Returns the injector of disk faults, which takes text commands. */
   @Override
   public Saboteur saboteur() {
     return command -> {
@@ -226,6 +226,7 @@ final class SimNode<P extends SimProgram> implements Node {
     mayExit = isAllowed;
   }
 
+  /** The last line of the node's log. */
   @Override
   public String lastWords() {
     List<String> lines = log.logLines();

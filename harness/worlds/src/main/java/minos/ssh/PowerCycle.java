@@ -77,7 +77,10 @@ final class PowerCycle {
     return isDown;
   }
 
-  /** Retries the 'on' command, since it has no effect while the machine is still shutting down. */
+  /**
+   * Runs the 'on' command, if any, and waits until a login succeeds. Retries, since the command has
+   * no effect while the machine is still shutting down.
+   */
   void switchOn(BooleanSupplier tryLogIn) throws FaultNotInjected {
     Optional<CommandResult> onResult = Optional.empty();
     for (int attempt = 0; attempt < limits.attempts; attempt++) {

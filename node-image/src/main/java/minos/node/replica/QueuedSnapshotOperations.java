@@ -24,7 +24,7 @@ import minos.raft.SnapshotMetadata;
  * returns at once; the replica's thread gets the result later.
  */
 public final class QueuedSnapshotOperations {
-  /** Snapshots are fsynced at this interval, since one large fsync would delay the log's fsyncs. */
+  /** A snapshot is fsynced in parts, since one large fsync would delay the log's fsyncs. */
   private static final long FSYNC_EVERY_BYTES = 1 << 20;
 
   /** An operation on the disk, which may take a while. */
@@ -158,11 +158,11 @@ public final class QueuedSnapshotOperations {
   private static Message installRequest(Effect.SendChunk effect, SnapshotFile file)
       throws IOException {
     Payload bytes = new Payload(file.read(effect.offset(), effect.maxBytes()));
-    boolean last = effect.offset() + bytes.size() >= file.size();
+    boolean isLastChunk = effect.offset() + bytes.size() >= file.size();
     return new Message.InstallRequest(
         effect.term(),
         effect.metadata(),
-        SnapshotChunk.of(effect.offset(), bytes, last),
+        SnapshotChunk.of(effect.offset(), bytes, isLastChunk),
         effect.round());
   }
 

@@ -22,7 +22,7 @@ abstract class BenchCluster implements AutoCloseable {
   final Path folder;
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
-  /** CPU time of processes that have ended. */
+  /** The CPU time of the processes that {@link #kill} has ended. */
   private long endedCpuNanos;
 
   /**

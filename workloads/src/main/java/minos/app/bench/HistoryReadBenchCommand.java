@@ -95,15 +95,15 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
 
   /** Interleaves the reads, so that background load affects all formats equally. */
   private void compareReads(List<Path> files) throws IOException {
-    List<LatencySamples> times = files.stream().map(file -> new LatencySamples()).toList();
+    List<LatencySamples> cpuNanosByFile = files.stream().map(file -> new LatencySamples()).toList();
     for (int round = 0; round < ROUNDS; round++) {
       for (int file = 0; file < files.size(); file++) {
-        times.get(file).add(measureReadCpuNanos(files.get(file)));
+        cpuNanosByFile.get(file).add(measureReadCpuNanos(files.get(file)));
       }
     }
-    long ednMedianNanos = times.getFirst().percentile(50);
+    long ednMedianNanos = cpuNanosByFile.getFirst().percentile(50);
     for (int file = 0; file < files.size(); file++) {
-      long medianNanos = times.get(file).percentile(50);
+      long medianNanos = cpuNanosByFile.get(file).percentile(50);
       out.printLine(
           "%-12s %,d operations read in %.0f ms of processor time, %.2f times that of EDN",
           files.get(file).getFileName(),

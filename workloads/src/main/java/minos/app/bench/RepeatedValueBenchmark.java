@@ -22,7 +22,7 @@ final class RepeatedValueBenchmark {
   private static final int[] CLIENT_COUNTS = {20, 50, 100};
   private static final double[] CRASH_RATES = {0.001, 0.003, 0.01};
   private static final int[] OPERATION_COUNTS = {10_000, 100_000};
-  private static final int FALSIFY_EVERY_NTH = 4;
+  private static final int INVALID_ONE_IN = 4;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(10);
 
@@ -54,7 +54,7 @@ final class RepeatedValueBenchmark {
   }
 
   private static HistoryShape shape(int seed) {
-    // The clients change with every seed, the crash rate less often, the operations least often.
+    // Like an odometer: the client count changes with every seed, the operation count slowest.
     int crashRateStep = seed / CLIENT_COUNTS.length;
     int operationCountStep = crashRateStep / CRASH_RATES.length;
     return HistoryShape.of(
@@ -81,7 +81,7 @@ final class RepeatedValueBenchmark {
 
   /** Generates a history; one in four is made non-linearizable, if possible. */
   private static Columns history(HistoryShape shape) {
-    if (shape.seed() % FALSIFY_EVERY_NTH == 0) {
+    if (shape.seed() % INVALID_ONE_IN == 0) {
       try {
         return HardHistoryGenerator.generate(shape.withFalsifiedResult());
       } catch (IllegalArgumentException e) {

@@ -12,9 +12,7 @@ import minos.cluster.ClusterFailed;
 import minos.text.ClosestMatch;
 import minos.time.Durations;
 
-/**
- * Runs the command lines of {@code minos shell}, and prints the result and the duration of each.
- */
+/** Runs the commands ("verbs") of {@code minos shell}, and prints each result and duration. */
 record ShellInterpreter(ShellSession session, Consumer<String> out) {
   /** Runs one line and prints the result. Ignores blank lines and comments. */
   VerbResult run(String line) {

@@ -62,6 +62,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
       throws PackagesUnavailableException, IOException {
     Files.createDirectories(aptFolder.resolve("lists/partial"));
     Files.createDirectories(aptFolder.resolve("cache/archives/partial"));
+    // Declares the base packages installed, so that apt does not download them.
     Files.writeString(aptFolder.resolve("status"), DebianBasePackages.dpkgStatus());
     Files.writeString(aptFolder.resolve("sources.list"), aptSource());
     runApt(aptFolder, "update");
@@ -112,7 +113,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     }
   }
 
-  private List<String> runApt(Path folder, String... arguments)
+  private List<String> runApt(Path workingFolder, String... arguments)
       throws PackagesUnavailableException {
     List<String> aptArguments = new ArrayList<>();
     for (String option :
@@ -131,7 +132,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
       aptArguments.addAll(List.of("-o", option));
     }
     aptArguments.addAll(List.of(arguments));
-    return runner.run(APT_GET, folder, aptArguments);
+    return runner.run(APT_GET, workingFolder, aptArguments);
   }
 
   /**
@@ -140,6 +141,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
   private void requireVersion(String name, String actual, String wanted)
       throws PackagesUnavailableException {
     String upstream = actual.replaceFirst("^\\d+:", ""); // drops the epoch, such as "5:"
+    // For example, 7.0.1 matches 7.0.1-2, but not 7.0.15.
     if (!upstream.matches(Pattern.quote(wanted) + "([^0-9].*)?")) {
       throw new PackagesUnavailableException(
           "Debian %s has version %s of %s, not %s any more"

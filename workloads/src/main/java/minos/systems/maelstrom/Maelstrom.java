@@ -67,6 +67,7 @@ public final class Maelstrom implements ProgramSystemUnderTest {
         : Optional.of(String.join(", ", WorkloadRpcTranslator.WORKLOADS));
   }
 
+  /** The faults that are unavailable, with the reasons. */
   @Override
   public Map<Capability, String> lacks(World world) {
     Map<Capability, String> unavailable = new EnumMap<>(ProgramSystemUnderTest.super.lacks(world));

@@ -27,7 +27,8 @@ import minos.workload.DeclaredWorkload;
  */
 public final class VisibilityWorkloads {
   private static final Map<String, Object> BANK_FIELDS = Map.of("object", "bank");
-  private static final Invocation READ_BALANCES = new Invocation("read", null, null, BANK_FIELDS);
+  private static final Invocation READ_BALANCES =
+      new Invocation("read", /* key= */ null, /* value= */ null, BANK_FIELDS);
 
   /** The number of source accounts; small, so that transfers conflict. */
   private static final int PAYING_ACCOUNTS = 5;
@@ -132,8 +133,9 @@ public final class VisibilityWorkloads {
 
   /**
    * Draws a transfer; half of them go to a receive-only account. A lost transfer shows in that
-   * account's balance, unless transfers with an unknown outcome hide it. A new account takes over
-   * from time to time, so that each gets only a few of those.
+   * account's balance, unless transfers with an unknown outcome hide it. So that each account gets
+   * only a few unknown outcomes, a new one takes over at growing intervals: at operations 4, 16, 36
+   * and so on.
    */
   private static Invocation transfer(long opIndex, Seed seed) {
     long from = seed.child("from").below(PAYING_ACCOUNTS);
@@ -141,7 +143,7 @@ public final class VisibilityWorkloads {
     long to = seed.child("receiver").flip() ? receiveOnlyAccount : otherPayingAccount(from, seed);
     return new Invocation(
         "transfer",
-        null,
+        /* key= */ null,
         Map.of("from", from, "to", to, "amount", 1L + seed.child("amount").below(AMOUNT_MAX)),
         BANK_FIELDS);
   }
@@ -150,22 +152,25 @@ public final class VisibilityWorkloads {
     return (account + 1 + seed.child("to").below(PAYING_ACCOUNTS - 1)) % PAYING_ACCOUNTS;
   }
 
-  /** Interleaves a group's writes with reads, so that reads see the group partly written. */
+  /**
+   * Interleaves a group's writes with reads, so that reads see the group partly written: its
+   * operations 0, 2 and 4 each write one key, and the others read.
+   */
   private static Invocation longForkOperation(long opIndex) {
     long group = opIndex / OPERATIONS_PER_GROUP;
-    long step = opIndex % OPERATIONS_PER_GROUP;
-    long keyInGroup = step / 2;
-    boolean isWrite = step % 2 == 0 && keyInGroup < KEYS_PER_GROUP;
+    long indexInGroup = opIndex % OPERATIONS_PER_GROUP;
+    long keyInGroup = indexInGroup / 2;
+    boolean isWrite = indexInGroup % 2 == 0 && keyInGroup < KEYS_PER_GROUP;
     List<?> write = List.of("w", group * KEYS_PER_GROUP + keyInGroup, 1L);
     return isWrite
-        ? new Invocation("txn", null, List.of(write), REGISTER_FIELDS)
+        ? new Invocation("txn", /* key= */ null, List.of(write), REGISTER_FIELDS)
         : groupRead(group);
   }
 
   private static Invocation groupRead(long group) {
     return new Invocation(
         "txn",
-        null,
+        /* key= */ null,
         LongStream.range(0, KEYS_PER_GROUP)
             .mapToObj(key -> Arrays.asList("r", group * KEYS_PER_GROUP + key, null))
             .toList(),
@@ -185,12 +190,13 @@ public final class VisibilityWorkloads {
   private static Invocation incrementOrRead(Seed seed, int keyCount) {
     return seed.child("read").flip()
         ? countersRead(keyCount)
-        : new Invocation("inc", null, (long) seed.child("counter").below(keyCount), COUNTER_FIELDS);
+        : new Invocation(
+            "inc", /* key= */ null, (long) seed.child("counter").below(keyCount), COUNTER_FIELDS);
   }
 
   private static Invocation countersRead(int keyCount) {
     return new Invocation(
-        "read", null, LongStream.range(0, keyCount).boxed().toList(), COUNTER_FIELDS);
+        "read", /* key= */ null, LongStream.range(0, keyCount).boxed().toList(), COUNTER_FIELDS);
   }
 
   private static Invocation writeOrWatch(long opIndex, Seed seed, int keyCount) {
@@ -201,6 +207,6 @@ public final class VisibilityWorkloads {
   }
 
   private static Invocation watch(String f) {
-    return new Invocation(f, null, null, WATCH_FIELDS);
+    return new Invocation(f, /* key= */ null, /* value= */ null, WATCH_FIELDS);
   }
 }

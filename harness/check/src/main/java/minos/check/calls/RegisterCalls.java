@@ -13,9 +13,12 @@ import minos.model.OneValue.Deed;
 /**
  * The calls on a register, with the values that they read and write. Values are numbered from 0.
  *
- * @param expected the value that each call must read, or {@link RegisterTransitions#ANY}
- * @param written the value that each call writes, or {@link RegisterTransitions#ANY}
- * @param columnValueIds each value's id in the columns; {@link Values#NONE} if absent
+ * @param expected the value that each call must read; {@link RegisterTransitions#ANY} if any will
+ *     do
+ * @param written the value that each call writes; {@link RegisterTransitions#ANY} if it writes
+ *     nothing
+ * @param columnValueIds each value's id in the columns; {@link Values#NONE} for an initial value
+ *     that the history never mentions
  * @param initial the number of the initial value
  * @param initialName the initial value as messages show it
  */
@@ -48,6 +51,7 @@ public record RegisterCalls(
       switch (effect.get()) {
         case READ -> {
           int result = columns.result(op);
+          // Some models take a read of nil to mean that the result is unknown.
           boolean observesValue = result != Values.NIL || model.nilIsFound();
           expected[call] = observesValue ? valueNumbers.intern(result) : RegisterTransitions.ANY;
         }

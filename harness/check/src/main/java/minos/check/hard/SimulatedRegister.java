@@ -23,8 +23,8 @@ final class SimulatedRegister extends SimulatedObject {
   /** For each value, the number of its writes that have not returned. */
   private final Map<Object, Integer> openWrites = new HashMap<>();
 
-  private @Nullable Object content;
-  private @Nullable Object lastRead;
+  private @Nullable Object currentValue;
+  private @Nullable Object lastReadValue;
 
   /** The latest invocation among all writes that have returned. */
   private long lastWriteInvocation = -1;
@@ -36,8 +36,9 @@ final class SimulatedRegister extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: read; 5-7: write; 8-9: cas
-    Object casExpected = random.nextInt(10) < 6 ? content : lastRead;
-    op.stateAtInvocation = lastWriteInvocation;
+    boolean expectsCurrentValue = random.nextInt(10) < 6;
+    Object casExpected = expectsCurrentValue ? currentValue : lastReadValue;
+    op.stateAtInvocation = lastWriteInvocation; // kept for falsify()
     if (choice < 5) {
       op.f = "read";
       return;
@@ -56,21 +57,21 @@ final class SimulatedRegister extends SimulatedObject {
   @Override
   void apply(OpenOperation op) {
     if (op.f.equals("read")) {
-      op.result = content;
+      op.result = currentValue;
       return;
     }
     op.result = op.argument;
-    if (op.argument instanceof List<?> pair && !pair.get(0).equals(content)) {
+    if (op.argument instanceof List<?> pair && !pair.get(0).equals(currentValue)) {
       op.failed = true;
       return;
     }
-    content = writtenValue(op);
+    currentValue = writtenValue(op);
   }
 
   @Override
   void end(OpenOperation op, long event) {
     if (op.f.equals("read")) {
-      lastRead = op.result;
+      lastReadValue = op.result;
       return;
     }
     openWrites.computeIfPresent(writtenValue(op), (value, count) -> count == 1 ? null : count - 1);

@@ -32,6 +32,7 @@ import minos.history.Operation;
 
 /**
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
+ * The <em>rank</em> of an invocation or return is its position among the object's events.
  *
  * @param name the name of the verdict
  * @param key the object's number in {@code callsByObject}
@@ -43,6 +44,8 @@ record ObjectCheck(
     SearchBudget budget,
     Linearizability.Options options) {
   private static final int SHORT_HISTORY_CALLS_MAX = 256;
+
+  /** The search states that an explanation may visit, in addition to two for each call. */
   private static final int BASE_CONFIGURATIONS_TO_EXPLAIN = 1_000;
 
   Verdict check() {
@@ -96,8 +99,8 @@ record ObjectCheck(
 
   /**
    * Checks an object with an algorithm that cannot explain violations. For a short history, the
-   * general search supplies the explanation. For a long history, bisection finds the rank (position
-   * among the object's events) of the first violating event.
+   * general search supplies the explanation. For a long history, bisection finds the rank of the
+   * first violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
     int lastRank = finder.calls().events().length - 1;
@@ -112,16 +115,18 @@ record ObjectCheck(
     }
     int violatingRank =
         FirstContradictionFinder.firstWhere(lastRank, rank -> finder.order(rank).isEmpty());
-    int op = finder.calls().op()[finder.calls().callAt(violatingRank)];
-    int violatingCall = Arrays.binarySearch(input.calls().op(), op);
+    int violatingOp = finder.calls().op()[finder.calls().callAt(violatingRank)];
+    // The finder and the search each number their own calls, so go through the operation.
+    int violatingCall = Arrays.binarySearch(input.calls().op(), violatingOp);
     SearchResult.NotLinearizable violation =
         new SearchResult.NotLinearizable(violatingCall, /* possibleStates= */ List.of());
     return invalid(refutationFinder(input, violation).explain(budget));
   }
 
   /**
-   * Checks string appends as register calls. Only the general search can explain a violation in
-   * terms of appends. If that search is too slow, the verdict just lists the operations.
+   * Checks string appends that were translated to register calls. Only the general search can
+   * explain a violation in terms of appends. If that search is too slow, the verdict just lists the
+   * operations.
    */
   private Verdict byAppends(RegisterCalls registerCalls, Optional<ZoneCheck> zones) {
     SearchInput input = registerCalls.searchInput();
@@ -251,7 +256,10 @@ record ObjectCheck(
     return search(callsByObject.searchInput(key));
   }
 
-  /** Checks a register whose written values are unique, in linear time. */
+  /**
+   * Checks a register whose written values are unique, in linear time, from the intervals ("zones")
+   * in which it must hold each value.
+   */
   private Verdict byZones(RegisterCalls registerCalls, ZoneCheck zones) {
     Optional<BitSet> contradiction = zones.contradiction();
     if (contradiction.isEmpty()) {

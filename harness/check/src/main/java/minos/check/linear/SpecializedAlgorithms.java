@@ -20,7 +20,7 @@ import minos.model.Stack;
 
 /** Chooses the fastest algorithm for a model and the calls on an object. */
 public final class SpecializedAlgorithms {
-  /** A read name for queues and stacks: they have no reads, so all their calls are kept. */
+  /** Matches no operation name. For queues and stacks, which have no reads to omit. */
   private static final String NO_READ_OPERATION = "";
 
   private SpecializedAlgorithms() {}
@@ -54,7 +54,7 @@ public final class SpecializedAlgorithms {
     };
   }
 
-  /** A factory that gives the algorithm all calls except the reads of unknown outcome. */
+  /** A factory that gives the algorithm all calls except crashed reads (of unknown outcome). */
   private static Optional<Factory> withoutCrashedReads(
       String readName, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
     return Optional.of(

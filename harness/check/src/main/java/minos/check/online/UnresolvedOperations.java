@@ -23,12 +23,12 @@ import minos.model.Model;
  */
 final class UnresolvedOperations {
   private final Model<?> model;
-  private final TreeMap<Long, Op> invocations = new TreeMap<>();
+  private final TreeMap<Long, Op> invocationsByIndex = new TreeMap<>();
 
   /** The invocation indices of each value's writers, if the model reports written values. */
   private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
-  /** For how many operations the model does not report the values read and written. */
+  /** The number of operations without an {@link Access} (the values expected and written). */
   private int countWithoutAccess;
 
   UnresolvedOperations(Model<?> model) {
@@ -41,7 +41,7 @@ final class UnresolvedOperations {
     if (model.onlyReads(call)) {
       return;
     }
-    invocations.put(invocation.index(), invocation);
+    invocationsByIndex.put(invocation.index(), invocation);
     Optional<Access> access = model.access(call);
     if (access.isPresent()) {
       byWrittenValue
@@ -53,7 +53,7 @@ final class UnresolvedOperations {
   }
 
   void remove(long index) {
-    Op invocation = invocations.remove(index);
+    Op invocation = invocationsByIndex.remove(index);
     if (invocation == null) {
       return;
     }
@@ -70,13 +70,14 @@ final class UnresolvedOperations {
     }
   }
 
+  /** The value that the call leaves in the register; empty stands for nil. */
   private static Optional<Object> writtenValue(Access access) {
     return Optional.ofNullable(access.left());
   }
 
   /** The indices of all invocations. */
   Set<Long> indices() {
-    return invocations.keySet();
+    return invocationsByIndex.keySet();
   }
 
   /**
@@ -86,17 +87,18 @@ final class UnresolvedOperations {
    * @param required indices of operations to always include
    */
   Collection<Op> relevantTo(List<Call> calls, Set<Long> required) {
-    if (invocations.isEmpty()) {
+    if (invocationsByIndex.isEmpty()) {
       return List.of();
     }
-    List<Call> all = new ArrayList<>(calls);
-    required.forEach(index -> all.add(toCall(invocationAt(index))));
-    if (countWithoutAccess > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
-      return invocations.values();
+    List<Call> callsWithRequired = new ArrayList<>(calls);
+    required.forEach(index -> callsWithRequired.add(toCall(invocationAt(index))));
+    if (countWithoutAccess > 0
+        || callsWithRequired.stream().anyMatch(call -> model.access(call).isEmpty())) {
+      return invocationsByIndex.values();
     }
     // A needed writer may itself expect a value, as a compare-and-set does, so follow the chain.
     Deque<Optional<Object>> pendingValues = new ArrayDeque<>();
-    all.forEach(call -> addExpectedValue(call, pendingValues));
+    callsWithRequired.forEach(call -> addExpectedValue(call, pendingValues));
     TreeSet<Long> needed = new TreeSet<>(required);
     Set<Optional<Object>> visited = new HashSet<>();
     while (!pendingValues.isEmpty()) {
@@ -111,6 +113,7 @@ final class UnresolvedOperations {
     return needed.stream().map(this::invocationAt).toList();
   }
 
+  /** Adds the value that the call must find in the register, as a read or cas must. */
   private void addExpectedValue(Call call, Deque<Optional<Object>> pendingValues) {
     model
         .access(call)
@@ -119,7 +122,7 @@ final class UnresolvedOperations {
   }
 
   private Op invocationAt(long index) {
-    Op invocation = invocations.get(index);
+    Op invocation = invocationsByIndex.get(index);
     if (invocation == null) {
       throw new IllegalStateException("no operation of unknown outcome began at " + index);
     }

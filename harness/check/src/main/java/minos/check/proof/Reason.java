@@ -62,7 +62,7 @@ public final class Reason {
     return reason;
   }
 
-  /** Names an operation: {@code process 3's read (ops 12-17)}. */
+  /** Names an operation: {@code process 3's read (ops 12-17)}, where the noun is "read". */
   public static Reason ofOperation(Operation operation, String noun, String remark) {
     return of("process %d's %s%s")
         .formatted(

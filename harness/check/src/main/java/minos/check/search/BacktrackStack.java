@@ -5,14 +5,15 @@ import java.util.SplittableRandom;
 
 /**
  * The choice points of a depth-first search, each with its configuration (search state), its
- * position in the history, and its untried choices. A choice packs a call's kind and a move into
- * one long. Calls that the model cannot tell apart have the same kind.
+ * position in the history, and its untried choices. A choice packs two ints into one long: a move
+ * (see {@link #addChoice}) and the kind of its call. Calls that the model cannot tell apart have
+ * the same kind.
  */
 final class BacktrackStack {
-  /** The choice to let a call of unknown outcome take effect. */
+  /** The move that lets a call of unknown outcome take effect. */
   static final int CRASHED = -1;
 
-  /** The choice to let the next call return. */
+  /** The move that lets the next call return. */
   static final int RETURN = -2;
 
   /** Added to a move so that it is not negative when packed. */
@@ -26,7 +27,7 @@ final class BacktrackStack {
   private int[] choiceEnds = new int[16];
 
   /** For each choice point, the next choice to try. */
-  private int[] cursors = new int[16];
+  private int[] nextChoiceIndices = new int[16];
 
   private long[] choices = new long[64];
   private int size;
@@ -44,7 +45,7 @@ final class BacktrackStack {
     if (size == positions.length) {
       positions = Arrays.copyOf(positions, 2 * size);
       choiceEnds = Arrays.copyOf(choiceEnds, 2 * size);
-      cursors = Arrays.copyOf(cursors, 2 * size);
+      nextChoiceIndices = Arrays.copyOf(nextChoiceIndices, 2 * size);
     }
     if ((size + 1) * wordsPerConfiguration > configurations.length) {
       configurations =
@@ -55,7 +56,7 @@ final class BacktrackStack {
     int begin = size == 0 ? 0 : choiceEnds[size - 1];
     positions[size] = position;
     choiceEnds[size] = begin;
-    cursors[size++] = begin;
+    nextChoiceIndices[size++] = begin;
   }
 
   /**
@@ -104,11 +105,11 @@ final class BacktrackStack {
   }
 
   boolean hasUntriedChoice() {
-    return cursors[size - 1] < choiceEnds[size - 1];
+    return nextChoiceIndices[size - 1] < choiceEnds[size - 1];
   }
 
   long nextChoice() {
-    return choices[cursors[size - 1]++];
+    return choices[nextChoiceIndices[size - 1]++];
   }
 
   void pop() {
@@ -125,7 +126,7 @@ final class BacktrackStack {
   }
 
   long bytes() {
-    long ints = (long) positions.length + choiceEnds.length + cursors.length;
+    long ints = (long) positions.length + choiceEnds.length + nextChoiceIndices.length;
     long longs = (long) configurations.length + choices.length;
     return Integer.BYTES * ints + Long.BYTES * longs;
   }

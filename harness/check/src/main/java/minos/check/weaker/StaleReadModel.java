@@ -9,7 +9,8 @@ import minos.model.Model;
 
 /**
  * A model whose reads may return a state that is a few changes old (k-atomicity, Aiyer and others
- * 2005). Changes apply to the current state.
+ * 2005). Its state lists the base model's states that a read may return. The last of them is the
+ * current one, to which changes apply.
  *
  * @param versions how many changes a read may be behind
  */
@@ -20,7 +21,6 @@ record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedMod
     return baseModel.name();
   }
 
-  /** The states that a read may return; the current one is the last. */
   @Override
   public List<S> initial() {
     return List.of(baseModel.initial());

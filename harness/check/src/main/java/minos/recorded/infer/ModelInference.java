@@ -36,13 +36,17 @@ import minos.model.VersionedKeyValue;
 import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
 
-/** Infers which models fit a history, from its operations and their results. */
+/**
+ * Infers which models fit a history, from its operations and their results. {@link OneValue} is the
+ * base class of the register and key-value models.
+ */
 public final class ModelInference {
-  /** How many calls to look at for each operation and outcome. */
+  /** How many calls to look at for each operation name and outcome. */
   private static final int SAMPLE_SIZE = 500;
 
   private static final String KEY_VALUE = new KeyValue().name();
-  private static final Set<String> STEP_NAMES = Set.of("r", "w", "read", "write", "append");
+  private static final Set<String> TRANSACTION_STEP_NAMES =
+      Set.of("r", "w", "read", "write", "append");
 
   private final Columns columns;
   private final List<Call> calls;
@@ -103,23 +107,24 @@ public final class ModelInference {
     boolean hasVersionedPuts = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
     keepOnlyOrDrop(VersionedKeyValue.class, hasVersionedPuts);
     if (findCollectionRead().isPresent()) {
+      // A register cannot return a collection if only scalars were written.
       candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
     filterByUpdateResults();
     filterByAddResults();
-    // The register and key-value models agree on shared operations, so keep only the first.
-    List<String> equivalentNames =
+    // The remaining register and key-value models give the same verdict; keep only the first.
+    List<String> redundantNames =
         candidates.stream()
             .filter(model -> model instanceof OneValue)
             .map(Model::name)
             .skip(1)
             .toList();
-    candidates.removeIf(model -> equivalentNames.contains(model.name()));
+    candidates.removeIf(model -> redundantNames.contains(model.name()));
     if (hasCandidate(ListAppend.class) && anyCall(ModelInference::readsList)) {
       candidates.removeIf(model -> model instanceof KeyValue);
     }
     if (hasCandidate(GrowOnlySet.class) && !anyCall(ModelInference::returnsChangedFlag)) {
-      candidates.removeIf(model -> model instanceof Elements);
+      candidates.removeIf(model -> model instanceof Elements); // the more general set model
     }
     if (!anyCall(call -> call.f().equals("acquire") || call.f().equals("release"))) {
       // Reads that return nil also fit a free lock, but they more likely belong to a register.
@@ -172,8 +177,8 @@ public final class ModelInference {
     if (!mayReturnCounts) {
       candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
-      // If the results rise from 1, they are the new counts, so the plain counter is dropped.
-      // Old counts would start at 0, and mere acknowledgements would be constant.
+      // Results that rise from 1 are the counts after each increment, so drop the plain counter.
+      // The counts before it would start at 0, and mere acknowledgements would be constant.
       LongSummaryStatistics counts =
           additions.stream()
               .mapToLong(call -> call.result() instanceof Long count ? count : 0)
@@ -239,7 +244,7 @@ public final class ModelInference {
         hasUnknownName
             ? Optional.empty()
             : inference.calls.stream()
-                .flatMap(call -> stepError(nearest, call).stream())
+                .flatMap(call -> modelError(nearest, call).stream())
                 .findFirst();
     return valueError
         .map(why ->
@@ -257,12 +262,12 @@ public final class ModelInference {
   }
 
   private long countAcceptedCalls(Model<?> model) {
-    return calls.stream().filter(call -> stepError(model, call).isEmpty()).count();
+    return calls.stream().filter(call -> modelError(model, call).isEmpty()).count();
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
     Call probe = new Call(call.f(), /* argument= */ 1L, /* known= */ false, /* result= */ null);
-    return stepError(model, probe).filter(UnknownOperationException.class::isInstance).isPresent();
+    return modelError(model, probe).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
   private boolean hasCandidate(Class<?> kind) {
@@ -302,7 +307,7 @@ public final class ModelInference {
     return step instanceof List<?> parts
         && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
         && parts.getFirst() instanceof String verb
-        && STEP_NAMES.contains(verb);
+        && TRANSACTION_STEP_NAMES.contains(verb);
   }
 
   private static Stream<?> unknownSteps(Call call) {
@@ -311,18 +316,19 @@ public final class ModelInference {
             .filter(step ->
                 step instanceof List<?> parts
                     && !parts.isEmpty()
-                    && !STEP_NAMES.contains(String.valueOf(parts.getFirst())))
+                    && !TRANSACTION_STEP_NAMES.contains(String.valueOf(parts.getFirst())))
         : Stream.empty();
   }
 
   /**
-   * Samples the first calls of each operation. Nil results and calls that did not succeed reveal
-   * little about the model, so each of these has a separate quota.
+   * Samples the first calls of each operation name. Nil results and calls that did not succeed
+   * reveal little about the model, so each of these has a separate quota.
    */
   private static List<Call> sample(Columns columns) {
-    int[] notOkCounts = new int[columns.fs()];
-    int[] nilCounts = new int[columns.fs()];
-    int[] nonNilCounts = new int[columns.fs()];
+    int nameCount = columns.fs();
+    int[] notOkCounts = new int[nameCount];
+    int[] nilCounts = new int[nameCount];
+    int[] nonNilCounts = new int[nameCount];
     List<Call> calls = new ArrayList<>();
     for (int operation = 0; operation < columns.size(); operation++) {
       int[] counts = notOkCounts;
@@ -339,10 +345,11 @@ public final class ModelInference {
   }
 
   private static boolean supportsAll(Model<?> model, List<Call> calls) {
-    return calls.stream().allMatch(call -> stepError(model, call).isEmpty());
+    return calls.stream().allMatch(call -> modelError(model, call).isEmpty());
   }
 
-  private static <S> Optional<RuntimeException> stepError(Model<S> model, Call call) {
+  /** Why the model cannot interpret the call; empty if it can, even if the result is illegal. */
+  private static <S> Optional<RuntimeException> modelError(Model<S> model, Call call) {
     try {
       model.step(model.initial(), call);
       return Optional.empty();

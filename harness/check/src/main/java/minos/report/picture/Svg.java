@@ -33,7 +33,9 @@ public final class Svg {
   /** Draws a line across the chart, with its value on the left. */
   public static void gridLine(MarkupWriter markup, double y, String value) {
     line(markup, ChartFrame.LEFT, y, ChartFrame.RIGHT, y);
-    text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
+    double labelRight = ChartFrame.LEFT - 6;
+    double labelBaseline = y + 4;
+    text(markup, value, labelRight, labelBaseline, "text-anchor", "end");
   }
 
   private static Object[] prependTo(Object[] extraAttributes, Object... prefix) {

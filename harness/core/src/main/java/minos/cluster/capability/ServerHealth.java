@@ -33,7 +33,7 @@ public interface ServerHealth {
 
   /**
    * The load of the machine in the last minute, if it was overloaded: {@code load 40 on 2
-   * processors}. That alone may explain failures of nodes and clients.
+   * processors}. Overload alone may explain failures of nodes and clients.
    */
   default Optional<String> overload() {
     return Optional.empty();
@@ -50,8 +50,8 @@ public interface ServerHealth {
   }
 
   /**
-   * The local folders with server data and core dumps, keyed by their name in a failed run's
-   * results.
+   * The local folders with server data and core dumps, to be kept if the run fails. Each key is the
+   * name of the folder's copy in the results.
    */
   default Map<String, Path> remains() {
     return Map.of();

@@ -14,7 +14,10 @@ import minos.cluster.Node.State;
 import minos.cluster.Saboteur;
 import minos.fault.NodeChange;
 
-/** Crashes a node at a named point of its protocol, and confirms this from its last output. */
+/**
+ * Crashes a node at a named point of its protocol, and confirms this from its last output. The
+ * node's built-in fault injector (its {@link Saboteur}) sets the point.
+ */
 final class CrashPointInjector implements SingleNodeFaultInjector {
   private static final Duration CRASH_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
@@ -67,16 +70,12 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return cluster.await(timeout, () -> NodeReadinessWait.isGone(node));
   }
 
-  /** Sets the crash point through the node's built-in fault injector; returns any error. */
+  /** Sets the crash point; returns an error message if that fails. */
   private Optional<String> trySetCrashPoint(Node node, CrashPoint point) {
     try {
       // The node may still be starting, if it was the leader killed to force an election.
-      boolean isSet =
-          NodeReadinessWait.awaitSaboteur(cluster, node)
-              .crashAt(point)
-              .armed()
-              .equals(point.label());
-      return isSet
+      String activePoint = NodeReadinessWait.awaitSaboteur(cluster, node).crashAt(point).armed();
+      return activePoint.equals(point.label())
           ? Optional.empty()
           : Optional.of(node.name() + " did not accept crash point " + point.label());
     } catch (FaultNotInjected e) {
@@ -94,10 +93,11 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
    * that would leave no majority, transfers leadership to the voter. If the voter is the leader,
    * transfers leadership to another node.
    *
+   * @param voter the node that is to crash when it writes its vote
    * @return a note to append to the evidence; empty if nothing was done
    */
   private String forceElection(Node voter) throws FaultNotInjected {
-    // The node may have already voted in an ongoing election before its crash point was set.
+    // Let an ongoing election end: the node may have voted in it before its crash point was set.
     boolean hasLeaderOrCrashed =
         cluster.await(
             ELECTION_WAIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
@@ -155,7 +155,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
         each.start();
       }
     }
-    boolean isCleared = NodeReadinessWait.awaitSaboteur(cluster, node).desist().armed().isEmpty();
+    Saboteur.Report afterClearing = NodeReadinessWait.awaitSaboteur(cluster, node).desist();
+    boolean isCleared = afterClearing.armed().isEmpty();
     node.mayEnd(/* mayExit= */ false);
     if (!isCleared) {
       throw new FaultNotInjected(node.name() + " still has a crash point set");

@@ -26,7 +26,8 @@ import minos.time.Time;
 
 /**
  * Injects, records and heals faults. Used on the run's event loop; blocking work is offloaded.
- * Actions run concurrently only if they affect different nodes and links.
+ * Actions run concurrently only if they affect different nodes and links. A {@link Family} consists
+ * of the fault types that one action heals together.
  */
 public final class Nemesis {
   /**
@@ -114,7 +115,7 @@ public final class Nemesis {
     log.abandonHealings();
   }
 
-  /** Cancels any armed fault: one that waits for its system call while other faults proceed. */
+  /** Cancels any armed fault: one that waits in the background for a node to make a system call. */
   public void disarm() {
     injector.setDisarmed(true);
   }
@@ -170,16 +171,16 @@ public final class Nemesis {
   private void startInjection(
       Fault fault, Optional<FaultTrigger> trigger, Consumer<Completion> done) {
     if (fault.isArmed()) {
-      injector.setDisarmed(false);
+      injector.setDisarmed(false); // undoes an earlier disarm()
     }
     journal.recordInjection(fault, progress.nanos());
-    int index = log.beginInjection(fault, progress.nanos(), trigger);
+    int logIndex = log.beginInjection(fault, progress.nanos(), trigger);
     Seed faultSeed = seed;
     seed = seed.next().child(fault.label());
     runWhenDue(
         fault,
         progress.nanos() + FIRST_SUCCESS_TIMEOUT_NANOS,
-        () -> injectAsync(fault, index, faultSeed, done));
+        () -> injectAsync(fault, logIndex, faultSeed, done));
   }
 
   /** Runs the task. A data-loss fault first waits for a successful request, up to the deadline. */
@@ -196,14 +197,14 @@ public final class Nemesis {
     return progress.okOps() == 0 && fault.losesData();
   }
 
-  private void injectAsync(Fault fault, int index, Seed faultSeed, Consumer<Completion> done) {
+  private void injectAsync(Fault fault, int logIndex, Seed faultSeed, Consumer<Completion> done) {
     boolean tooEarly = isTooEarly(fault);
-    ActiveFaults active = log.activeExcept(index);
+    ActiveFaults active = log.activeExcept(logIndex);
     time.offload(
         () -> tooEarly ? TOO_EARLY : markIfHitNoNode(inject(fault, active, faultSeed)),
         attempt -> {
-          FaultOutcome outcome = excuseIfOverlapped(fault, index, outcomeOf(attempt));
-          log.recordInjection(index, outcome, progress, cluster.roles());
+          FaultOutcome outcome = excuseIfOverlapped(fault, logIndex, outcomeOf(attempt));
+          log.recordInjection(logIndex, outcome, progress, cluster.roles());
           done.accept(outcome.asCompletion());
         });
   }
@@ -212,13 +213,14 @@ public final class Nemesis {
    * Counts a failed custom fault as ineffective instead of as an error, if another fault hit its
    * nodes: its command may legitimately fail on a server that is down or catching up.
    */
-  private FaultOutcome excuseIfOverlapped(Fault fault, int index, FaultOutcome outcome) {
+  private FaultOutcome excuseIfOverlapped(Fault fault, int logIndex, FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
     boolean isFailedCustomFault = fault.family() == Family.CUSTOM && !outcome.isSuccess();
     boolean isExcused =
         isFailedCustomFault
             && faultValue != null
-            && log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos());
+            && log.hadOtherFault(
+                logIndex, faultValue.nodes(), /* lookbackNanos= */ cluster.takeover().toNanos());
     if (!isExcused) {
       return outcome;
     }
@@ -228,8 +230,8 @@ public final class Nemesis {
   }
 
   /**
-   * Marks a fault that hit no node as not applicable, even if it has evidence: that may come from
-   * links that other partitions cut.
+   * Marks a fault that hit no node as not applicable, even if it has evidence. Such evidence may
+   * describe links that another partition has cut.
    */
   private static FaultOutcome markIfHitNoNode(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
@@ -240,6 +242,7 @@ public final class Nemesis {
         : outcome;
   }
 
+  /** Injects the fault. If it needs the leader, the outcome also says if it missed the leader. */
   private FaultOutcome inject(Fault fault, ActiveFaults active, Seed faultSeed) {
     if (!fault.needsLeader()) {
       return injector.inject(fault, active, faultSeed);

@@ -32,8 +32,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   private static final String LEADER_TARGET = "leader";
 
   /**
-   * A recorded fault may end this long after the load without extending the replay. The reason: a
-   * run heals its last faults only after all operations have finished.
+   * A run heals its last faults only after all operations have finished. So a recorded fault may
+   * end this long after the load without making the replay longer.
    */
   private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
@@ -49,7 +49,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /**
-   * Whether the script repeats or tracks the leader, so that nodes and times may vary between runs.
+   * Whether the script repeats, or adapts its nodes to the current leader, so that nodes and times
+   * may vary between runs.
    */
   public boolean isScenario() {
     return repeats || entries.stream().anyMatch(entry -> entry.leader().isPresent());
@@ -96,7 +97,9 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       return new Entry(fault, startNanos, endNanos, trigger, node);
     }
 
-    /** A copy with other names for its nodes; empty if none of its nodes has a new name. */
+    /**
+     * A copy with other names for its nodes; empty if the mapper drops all of the fault's nodes.
+     */
     public Optional<Entry> renameNodes(Function<String, Optional<String>> nameMapper) {
       Entry copy = withLeader(leader.flatMap(nameMapper));
       if (!(fault instanceof Fault.Resolved(Fault original, FaultValue oldValue))) {

@@ -30,28 +30,28 @@ record RoundPosition(
   static RoundPosition atStartOf(List<RoundStep> steps) {
     return new RoundPosition(
         steps,
-        OptionalLong.empty(),
+        /* stepStartNanos= */ OptionalLong.empty(),
         /* lastActionNanos= */ 0,
         /* awaitsAction= */ false,
         /* totalWaitNanos= */ 0,
-        Optional.empty());
+        /* trigger= */ Optional.empty());
   }
 
   RoundPosition startStepAt(long nanos) {
-    long waited = awaitsAction ? nanos - lastActionNanos : 0;
+    long waitedNanos = awaitsAction ? nanos - lastActionNanos : 0;
     return new RoundPosition(
         steps,
         OptionalLong.of(nanos),
         lastActionNanos,
         /* awaitsAction= */ false,
-        totalWaitNanos + waited,
+        totalWaitNanos + waitedNanos,
         trigger);
   }
 
   RoundPosition withSteps(List<RoundStep> newSteps) {
     return new RoundPosition(
         newSteps,
-        OptionalLong.empty(),
+        /* stepStartNanos= */ OptionalLong.empty(),
         lastActionNanos,
         /* awaitsAction= */ false,
         totalWaitNanos,
@@ -69,13 +69,14 @@ record RoundPosition(
   RoundPosition withActiveFaultsHealedFirst() {
     List<RoundStep> heals =
         laterSteps().stream().filter(step -> healedFaultNumber(step).isPresent()).toList();
-    long futureFaults = laterSteps().stream().filter(RoundStep.Inject.class::isInstance).count();
+    long futureFaultCount =
+        laterSteps().stream().filter(RoundStep.Inject.class::isInstance).count();
     // Each remaining heal is for an active or a future fault. Faults are numbered in order of
     // injection, so the active ones have the lowest numbers.
     List<RoundStep> activeHeals =
         heals.stream()
             .sorted(Comparator.comparingLong(step -> healedFaultNumber(step).getAsLong()))
-            .limit(heals.size() - futureFaults)
+            .limit(heals.size() - futureFaultCount)
             .toList();
     List<RoundStep> reordered = new ArrayList<>(activeHeals);
     reordered.add(new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.RECOVERY));
@@ -93,7 +94,7 @@ record RoundPosition(
   RoundPosition afterWait(Optional<FaultTrigger> event) {
     return new RoundPosition(
         laterSteps(),
-        OptionalLong.empty(),
+        /* stepStartNanos= */ OptionalLong.empty(),
         lastActionNanos,
         /* awaitsAction= */ false,
         totalWaitNanos,

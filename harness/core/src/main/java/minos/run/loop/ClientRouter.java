@@ -25,12 +25,14 @@ import minos.run.OperationEffect;
  *   <li>Every third client is sticky: it stays at its home node as long as the node answers. This
  *       catches a deposed leader that still serves.
  *   <li>The home of any other client is the node of its last success.
- *   <li>Those clients also probe (send their next operation to) nodes without a recent read or
- *       write, and all nodes when a fault starts or ends. This retries nodes that refused earlier.
+ *   <li>Non-sticky clients also probe: they send their next operation to a node that has had no
+ *       recent read or write. When a fault starts or ends, all nodes are due for a probe. This
+ *       retries nodes that refused earlier.
  * </ul>
  *
- * <p>A node gets one read probe and one write probe at a time, so that a hung node cannot block all
- * clients. Probe intervals are counted in operations, so probes are a constant share of the load.
+ * <p>A node gets only one read probe and one write probe at a time, so that a hung node cannot
+ * block all clients. Probe intervals are counted in operations, so probes are a constant share of
+ * the load.
  */
 final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
@@ -42,7 +44,7 @@ final class ClientRouter {
   private static final int READ_BACKLOG_DIVISOR = 10;
 
   /** A CAS or transaction can fail on a healthy node, but rarely this often in a row. */
-  private static final int CONDITIONAL_FAILURES_MAX = 5;
+  private static final int FAILURES_UNTIL_UNRESPONSIVE = 5;
 
   private static final int STICKY_ONE_IN = 3;
 
@@ -50,7 +52,7 @@ final class ClientRouter {
   private static final long PROBE_NOW = 0;
 
   /** The operations between two probes of a responsive node, as a multiple of the node count. */
-  private static final int PROBE_GAP_AFTER_OK = 2;
+  private static final int DEFAULT_PROBE_GAP = 2;
 
   private static final int PROBE_GAP_AFTER_FAIL = 6;
 
@@ -126,13 +128,16 @@ final class ClientRouter {
 
   /**
    * Every third client is sticky, unless it is the only client so far. A workload with read-only
-   * clients picks the same third.
+   * clients picks the same third for them.
    */
   private boolean isSticky(int client) {
     return client % STICKY_ONE_IN == 0 && homeNodeByClient.size() > 1;
   }
 
-  /** Sticky clients start at different nodes, even in a cluster of three. */
+  /**
+   * The client's home. Sticky clients (0, 3, 6, ...) start at nodes 0, 1, 2, ..., since by their
+   * own numbers they would all share one node in a cluster of three.
+   */
   private int homeNode(int client) {
     int position = client % STICKY_ONE_IN == 0 ? client / STICKY_ONE_IN : client;
     return homeNodeByClient.computeIfAbsent(client, any -> position % nodes.size());
@@ -191,7 +196,7 @@ final class ClientRouter {
     Target begin(int node) {
       Target target = targets.get(node);
       target.lastStartedOp = ++startedOps;
-      target.nextProbeOp = startedOps + (long) PROBE_GAP_AFTER_OK * nodes.size();
+      target.nextProbeOp = startedOps + (long) DEFAULT_PROBE_GAP * nodes.size();
       return target;
     }
 
@@ -233,12 +238,15 @@ final class ClientRouter {
     boolean isResponsive() {
       long oldestWaitNanos =
           pending.isEmpty() ? 0 : clock.getAsLong() - pending.getFirst().startNanos;
-      return failuresInARow < CONDITIONAL_FAILURES_MAX
+      return failuresInARow < FAILURES_UNTIL_UNRESPONSIVE
           && oldestWaitNanos <= HANG_THRESHOLD_NANOS
           && !isBacklogged(oldestWaitNanos);
     }
 
-    /** Limits the requests stuck at a partitioned leader, to save clients for the next leader. */
+    /**
+     * Limits the requests stuck at a partitioned leader, so that clients remain free for the next
+     * leader.
+     */
     private boolean isBacklogged(long waitedNanos) {
       if (rate.isEmpty() || !rate.get().latency().isOverdue(waitedNanos)) {
         return false;
@@ -256,8 +264,8 @@ final class ClientRouter {
       }
       boolean isConditionalFailure = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
       // Any other failure marks the node as unresponsive at once.
-      failuresInARow = isConditionalFailure ? failuresInARow + 1 : CONDITIONAL_FAILURES_MAX;
-      if (nextProbeOp != PROBE_NOW && failuresInARow >= CONDITIONAL_FAILURES_MAX) {
+      failuresInARow = isConditionalFailure ? failuresInARow + 1 : FAILURES_UNTIL_UNRESPONSIVE;
+      if (nextProbeOp != PROBE_NOW && failuresInARow >= FAILURES_UNTIL_UNRESPONSIVE) {
         int gap = outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL;
         nextProbeOp = lastStartedOp + (long) nodes.size() * gap;
       }

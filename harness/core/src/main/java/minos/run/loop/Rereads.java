@@ -34,12 +34,15 @@ final class Rereads {
 
   private final Set<Object> keysBeingRead = new HashSet<>();
   private Optional<String> formerLeader = Optional.empty();
+
+  /** The latest completed read, which is copied to read other keys. */
   private Optional<Invocation> readTemplate = Optional.empty();
+
   private long electedAtNanos;
   private int changesSinceFault;
   private long readCount;
 
-  /** Called when a fault has begun or ended. */
+  /** Called when a fault has begun or ended; makes the most recently changed objects suspect. */
   void afterFault() {
     recentlyChanged.forEach(this::addSuspect);
     recentlyChanged.clear();

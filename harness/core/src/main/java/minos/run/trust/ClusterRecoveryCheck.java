@@ -86,20 +86,22 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
 
   /** Waits for the nodes to settle; returns why they did not, or empty if they did. */
   private Optional<String> awaitSettling() {
-    return cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty())
-        ? Optional.empty()
-        : cluster.unrest();
+    boolean hasSettled = cluster.await(SETTLE_LIMIT, () -> cluster.unrest().isEmpty());
+    return hasSettled ? Optional.empty() : cluster.unrest();
   }
 
-  /** Checks that the store also answers some operation of another type than the final reads. */
+  /**
+   * Checks that the store answers not only the final reads, but also some other type of operation,
+   * such as a write. Returns the failure, if any.
+   */
   private Optional<String> checkOtherOperations() {
     Set<String> readNames = finalReadNames();
     Generator load = workload.generator(options);
-    long nanos = 0;
+    long generatorNanos = 0;
     Optional<String> failure = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int process = FIRST_UNUSED_PROCESS + attempt;
-      switch (load.next(new Generator.Context(nanos, process))) {
+      switch (load.next(new Generator.Context(generatorNanos, process))) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
           load = rest;
           if (!readNames.contains(invocation.f())) {
@@ -111,7 +113,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
         }
         case Next.Wait(long until, Generator rest) -> {
           load = rest;
-          nanos = until;
+          generatorNanos = until;
         }
         case Next.Done() -> {
           return failure;
@@ -125,7 +127,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private Set<String> finalReadNames() {
     Set<String> names = new HashSet<>();
     Generator finalReads = workload.finalGenerator(options);
-    var context = new Generator.Context(0, FIRST_UNUSED_PROCESS);
+    var context = new Generator.Context(/* nanos= */ 0, FIRST_UNUSED_PROCESS);
     while (finalReads.next(context) instanceof Next.Invoke(var read, var rest)
         && !names.contains(read.f())) {
       names.add(read.f());
@@ -154,8 +156,9 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
         return;
       }
     }
-    int minority = (voters.size() - 1) / 2;
-    for (Node node : new Seed(options.seed()).child("rest").shuffle(voters).subList(0, minority)) {
+    int minoritySize = (voters.size() - 1) / 2;
+    for (Node node :
+        new Seed(options.seed()).child("rest").shuffle(voters).subList(0, minoritySize)) {
       node.kill();
     }
   }

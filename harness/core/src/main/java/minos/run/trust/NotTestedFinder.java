@@ -71,15 +71,13 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   private Stream<NotTested> unreadObjects(RunResult result) {
     Coverage.ReadBack readBack = result.operations().coverage().readBack();
-    if (readBack.readAtAnyNode() == readBack.changed()) {
+    long unreadCount = readBack.changed() - readBack.readAtAnyNode();
+    if (unreadCount == 0) {
       return Stream.empty();
     }
-    String count =
+    String unreadText =
         String.format(
-            Locale.ROOT,
-            "%,d of %,d were not read in the end",
-            readBack.changed() - readBack.readAtAnyNode(),
-            readBack.changed());
+            Locale.ROOT, "%,d of %,d were not read in the end", unreadCount, readBack.changed());
     boolean didFinalReadsFinish =
         !result.stopped()
             && result.recovery().reads().missing().isEmpty()
@@ -89,7 +87,9 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             Kind.OBJECTS,
             Importance.HIGH,
             "changed objects",
-            didFinalReadsFinish ? count + ", since the workload has no final read for them" : count,
+            didFinalReadsFinish
+                ? unreadText + ", since the workload has no final read for them"
+                : unreadText,
             didFinalReadsFinish
                 ? "use a workload that reads them"
                 : "let a new run end by itself"));
@@ -114,7 +114,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         });
   }
 
-  /** Only for stores with a {@code minos.yaml}, since the remedies refer to its keys. */
+  /** Empty unless the store has a {@code minos.yaml}, to whose keys the remedies refer. */
   private Stream<NotTested> coverageGaps(RunResult result) {
     boolean isUserWorkload =
         run.system() instanceof WorkloadSource source
@@ -126,19 +126,22 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             .entries();
   }
 
-  /** If the run had no power loss, {@link UntestedFaults} reports the reason. */
+  /**
+   * Reports durability as untested unless a power loss of all nodes counts as tested. If the run
+   * had no power loss at all, {@link UntestedFaults} reports that instead.
+   */
   private Stream<NotTested> durabilityGaps(RunResult result) {
     List<FaultRecord> powerLosses =
         result.faults().stream()
             .filter(fault -> fault.fault().type().losesPowerImmediately())
             .toList();
-    List<FaultRecord> totalLosses =
+    List<FaultRecord> lossesOfAllNodes =
         powerLosses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
-    boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(totalLosses).isEmpty();
+    boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(lossesOfAllNodes).isEmpty();
     if (powerLosses.isEmpty() || hasTestedTotalLoss) {
       return Stream.empty();
     }
-    if (totalLosses.isEmpty()) {
+    if (lossesOfAllNodes.isEmpty()) {
       return Stream.of(
           new NotTested(
               Kind.FAULTS,
@@ -147,7 +150,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "no power loss hit all nodes at once, and replicas hide what one loses",
               "use --faults power-loss-all"));
     }
-    // Minos cannot discard some data, such as io_uring writes, which can hide a missing sync.
+    // Data that a simulated power loss spares, such as io_uring writes, can hide a missing sync.
     Optional<SystemCalls.Spared> sparedData =
         result.operations().coverage().background().syscallKinds().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
@@ -158,19 +161,19 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             Kind.FAULTS,
             sparedData.isPresent() ? Importance.REQUIRED : Importance.HIGH,
             Subjects.DURABILITY,
-            UntestedFaults.whyNotCounted(totalLosses.getFirst()),
+            UntestedFaults.whyNotCounted(lossesOfAllNodes.getFirst()),
             sparedData
                 .map(SystemCalls.Spared::remedy)
                 .orElse("see the power loss of all nodes in faults.json")));
   }
 
   private Stream<NotTested> failoverGaps(RunResult result) {
-    List<FaultRecord> survivable =
+    List<FaultRecord> faultsLeavingMajority =
         result.faults().stream()
             .filter(fault -> fault.effective() && fault.availability().leavesMajority())
             .toList();
     boolean hitLeader =
-        survivable.stream()
+        faultsLeavingMajority.stream()
             .anyMatch(fault ->
                 fault.fault().unresolved().needsLeader() && !fault.exposure().missedLeader());
     boolean keptLeader =

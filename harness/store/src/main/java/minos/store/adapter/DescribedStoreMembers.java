@@ -25,7 +25,7 @@ final class DescribedStoreMembers implements Members {
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
   private final MembershipRequests requests;
-  private final List<String> nodes;
+  private final List<String> nodesAndSpares;
   private final MembershipRequestSender sender;
   private final Servers servers;
 
@@ -54,12 +54,12 @@ final class DescribedStoreMembers implements Members {
 
   DescribedStoreMembers(
       RoleDescription role, ClusterPlaceholders cluster, RequestSender sender, Servers servers) {
-    this.nodes = cluster.store().nodesAndSpares(role);
+    this.nodesAndSpares = cluster.store().nodesAndSpares(role);
     this.requests = role.requests().members().orElseThrow();
     this.sender = new MembershipRequestSender(role, cluster, sender);
     this.servers = servers;
     knownVoters.addAll(role.nodes());
-    unstartedSpares.addAll(nodes);
+    unstartedSpares.addAll(nodesAndSpares);
     unstartedSpares.removeAll(knownVoters);
   }
 
@@ -70,17 +70,18 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
     if (requests.serversJoinByThemselves()) {
-      return new TreeSet<>(nodes.stream().filter(servers::isServing).toList());
+      return new TreeSet<>(nodesAndSpares.stream().filter(servers::isServing).toList());
     }
     return requests.listRequest().isEmpty()
         ? new TreeSet<>(knownVoters)
         : sender.awaitVoters(requests.listRequest().get());
   }
 
+  /** Which of the given nodes should be members: those of this role, except unstarted spares. */
   @Override
   public synchronized List<String> expected(List<String> all) {
     return all.stream()
-        .filter(node -> nodes.contains(node) && !unstartedSpares.contains(node))
+        .filter(node -> nodesAndSpares.contains(node) && !unstartedSpares.contains(node))
         .toList();
   }
 
@@ -102,8 +103,8 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized List<String> ask(List<Wish> changes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean anySucceeded =
-        requests.serversJoinByThemselves(); // such servers need no request to join
+    // If servers join by themselves, there is no request that the store could refuse.
+    boolean anySucceeded = requests.serversJoinByThemselves();
     for (Wish change : changes) {
       switch (change) {
         case Wish.Add(String node) -> anySucceeded |= add(node, outcomes);
@@ -230,7 +231,10 @@ final class DescribedStoreMembers implements Members {
     }
   }
 
-  /** Always true: a member returns with an empty disk only if the description allows that. */
+  /**
+   * Whether a member may restart with an empty disk. Always true, since Minos does that only if the
+   * description allows it.
+   */
   @Override
   public boolean acceptsEmptyMember() {
     return true;

@@ -26,7 +26,7 @@ import minos.store.request.RequestTemplate;
 /** Blocking readiness and leadership checks for the servers of a store description. */
 record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSender sender) {
   /** A server that takes longer is down or paused. */
-  private static final Duration TIMEOUT = Duration.ofMillis(400);
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(400);
 
   /** Time limit during the start, when answers may be slow. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   private static final Duration HEALTH_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
   boolean isServing(String node) {
-    return isServing(node, call -> TIMEOUT);
+    return isServing(node, call -> ANSWER_TIMEOUT);
   }
 
   /** Whether a server has started; its first answer may be slow. */
@@ -154,8 +154,9 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
   }
 
   /**
-   * Asks a server whether it leads, with the description's {@code leads} request. If Minos is
-   * partitioned from the server, sends it from the server's own host.
+   * Returns the term in which a server leads, or empty if it does not lead. Asks with the
+   * description's {@code leads} request. If Minos is partitioned from the server, sends the request
+   * from the server's own host.
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> host = servers.host(node);
@@ -186,7 +187,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
                   uri.getRawPath() + query,
                   request.headersForBody(body),
                   body,
-                  TIMEOUT);
+                  ANSWER_TIMEOUT);
       return new RequestResult.Answer(answer.status(), answer.body(), /* errors= */ "");
     } catch (FaultNotInjected e) {
       return new RequestResult.NoAnswer(String.valueOf(e.getMessage()));
@@ -199,7 +200,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
    */
   void sendNoOpRequest(String node) {
     RequestDescription call = role(node).requests().readyCheck().orElse(null);
-    // Without a 'ready' request, read key 0. In an attached store, that key may be real data.
+    // Without a 'ready' request, read key 0. But not in an attached (already running) store,
+    // where that key may hold real data.
     boolean mayRead =
         role(node).nodeRole().servesClients() && placeholders.store().attachment().isEmpty();
     if (call == null && mayRead) {
@@ -208,7 +210,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     if (call != null) {
       Map<String, String> values = values(call.request(), node);
       values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
-      RequestResult ignored = sender.sendOnce(call.request(), values, TIMEOUT);
+      RequestResult ignored = sender.sendOnce(call.request(), values, ANSWER_TIMEOUT);
     }
   }
 

@@ -33,12 +33,14 @@ public final class RunKeys {
 
   private static final Set<String> OPERATIONS_WITHOUT_KEY_FIELD =
       Set.of("txn", "send", "send-commit", "send-abort", "poll");
+
+  /** A number without sign or leading zeros, short enough for a long. */
   private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
 
   private final StoreDescription store;
   private final String prefix;
 
-  /** Added to each key; 0 if keys stay unchanged. */
+  /** Added to each key; 0 if the store is not attached, or if its clients use the prefix. */
   private final long offset;
 
   /** A delete for each register that may have been written. */
@@ -127,16 +129,16 @@ public final class RunKeys {
    * Translates the keys of an operation for the store. An operation without a key, as in the bank
    * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if the operation could touch data that is not the run's. The
-   *     same check runs before the run, but only on sample operations.
+   * @throws IllegalArgumentException if the operation could touch data that is not the run's. Minos
+   *     also checks this before the run, but only on sample operations.
    */
   public Op toStore(Op op) {
     if (offset == 0) {
       return op;
     }
-    Optional<String> obstacle = store.whyUnsafe(op);
-    if (obstacle.isPresent()) {
-      throw new IllegalArgumentException(obstacle.get());
+    Optional<String> whyUnsafe = store.whyUnsafe(op);
+    if (whyUnsafe.isPresent()) {
+      throw new IllegalArgumentException(whyUnsafe.get());
     }
     Object key = op.key();
     boolean needsNoKey =
@@ -181,10 +183,10 @@ public final class RunKeys {
    * nor recorded.
    */
   private @Nullable Object withoutForeignData(Op op, @Nullable Object result) {
-    boolean readsByKey =
+    boolean returnsValuesByKey =
         EmbeddedKeys.readsAllAccounts(op)
             || (EmbeddedKeys.hasKeysInValue(op) && !StoreOperations.mayChangeState(op.f()));
-    if (!readsByKey || !(result instanceof Map<?, ?> byKey)) {
+    if (!returnsValuesByKey || !(result instanceof Map<?, ?> byKey)) {
       return result;
     }
     Map<String, @Nullable Object> runData = new TreeMap<>();

@@ -32,7 +32,8 @@ public record StoreClients(
     Optional<RequestDescription> state) {
   public StateRequest stateRequestKind() {
     return state
-        .map(call -> call.request().sendsArgument("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
+        .map(description ->
+            description.request().sendsArgument("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
         .orElse(StateRequest.NONE);
   }
 
@@ -75,12 +76,13 @@ public record StoreClients(
   }
 
   /**
-   * Why the operation's keys do not reach the store; empty if they do. In a store that is already
-   * running, Minos rewrites the keys to stay away from existing data.
+   * Why the operation's keys do not reach the store; empty if they do. They must reach a store that
+   * is already running, since Minos rewrites them to stay away from its existing data.
    */
   Optional<String> whyKeyNotSent(Op op) {
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
-      return Optional.empty(); // Drivers prefix all keys, and the state request is read-only.
+      // Built-in clients prefix all keys, and the state request is read-only.
+      return Optional.empty();
     }
     String name = StoreOperations.operationName(op);
     Object key = op.key();
@@ -88,9 +90,9 @@ public record StoreClients(
       return Optional.of("the key of '%s' is neither an integer nor a string".formatted(name));
     }
     boolean hasKeysInValue = EmbeddedKeys.hasKeysInValue(op);
-    RequestDescription call = requests.get(name);
-    if (call == null) {
-      // A client program performs it, and would ignore a key that Minos added to a keyless one.
+    RequestDescription description = requests.get(name);
+    if (description == null) {
+      // A client program performs the operation, and would ignore a key that Minos has added.
       boolean hasKey = key != null || hasKeysInValue || EmbeddedKeys.readsAllAccounts(op);
       return hasKey
           ? Optional.empty()
@@ -98,8 +100,8 @@ public record StoreClients(
     }
     String placeholder = hasKeysInValue ? "value" : "key";
     // A read may also be a range scan from the run's first key.
-    boolean isKeyedRead = name.equals("read") && call.request().sendsArgument("key");
-    return call.request().sendsArgument(placeholder) || isKeyedRead
+    boolean isKeyedRead = name.equals("read") && description.request().sendsArgument("key");
+    return description.request().sendsArgument(placeholder) || isKeyedRead
         ? Optional.empty()
         : Optional.of("the request '%s' has no {%s}".formatted(name, placeholder));
   }
@@ -117,6 +119,6 @@ public record StoreClients(
   public boolean spawnsProcesses() {
     return program.isPresent()
         || requests.values().stream()
-            .anyMatch(call -> call.request() instanceof RequestTemplate.Command);
+            .anyMatch(description -> description.request() instanceof RequestTemplate.Command);
   }
 }

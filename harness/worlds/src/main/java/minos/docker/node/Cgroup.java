@@ -29,7 +29,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
    */
   private record CgroupFile(String v1File, String v2File) {}
 
-  private static final String FOLDER = "sys/fs/cgroup/";
+  private static final String CGROUP_FOLDER = "sys/fs/cgroup/";
   private static final CgroupFile CPU_QUOTA = new CgroupFile("cpu/cpu.cfs_quota_us", "cpu.max");
   private static final CgroupFile MEMORY_LIMIT =
       new CgroupFile("memory/memory.limit_in_bytes", "memory.max");
@@ -59,6 +59,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     }
   }
 
+  /** Interprets the error that the engine returned for that trial update. */
   public static Optional<String> whyUnsupported(String engineError) {
     return engineError.toLowerCase(Locale.ROOT).contains("no such container")
         ? Optional.empty()
@@ -128,7 +129,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   }
 
   private String readValue(CgroupFile file) throws FaultNotInjected {
-    // A shell in a sidecar container would read the sidecar's cgroup, not the server's.
+    // If Minos's shell runs in a sidecar container, it sees that cgroup, not the server's.
     boolean hasSidecar = node.host().outlivesServer();
     String text = hasSidecar ? readFromHost(file) : readByShell(file);
     boolean isErrorMessage = !text.matches("max|-?[0-9]{1,19}");
@@ -140,9 +141,10 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
 
   /** Tries the file of cgroup v1, then that of v2. */
   private String readByShell(CgroupFile file) throws FaultNotInjected {
+    // cat /sys/fs/cgroup/V1_FILE 2>/dev/null || cut -d' ' -f1 /sys/fs/cgroup/V2_FILE
     String script =
         "cat /%1$s%2$s 2>/dev/null || cut -d' ' -f1 /%1$s%3$s"
-            .formatted(FOLDER, file.v1File, file.v2File);
+            .formatted(CGROUP_FOLDER, file.v1File, file.v2File);
     return node.host().run(script).output().strip();
   }
 
@@ -154,7 +156,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     Path root = node.rootFolder();
     for (String name : List.of(file.v1File, file.v2File)) {
       try {
-        return Files.readString(root.resolve(FOLDER + name)).strip().split(" ", 2)[0];
+        return Files.readString(root.resolve(CGROUP_FOLDER + name)).strip().split(" ", 2)[0];
       } catch (NoSuchFileException e) {
         // Try the file of the other cgroup version.
       } catch (IOException e) {

@@ -14,7 +14,7 @@ import minos.host.ServerFile;
 /**
  * Describes a cluster's containers, whose commands and files may depend on the nodes' addresses.
  *
- * @param spec the node specs, which serve as input to {@code containerFactory}
+ * @param spec holds the spec of each node, which is the input of {@code containerFactory}
  * @param fixedAddresses static addresses by node; other nodes get free addresses
  * @param containerFactory creates a node's container from the addresses of all nodes
  */

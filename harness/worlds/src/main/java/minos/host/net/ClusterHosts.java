@@ -44,6 +44,7 @@ record ClusterHosts(List<HostNode> nodes) {
   Set<String> secondaryAddresses(Set<String> names) {
     Map<String, Set<String>> byNode =
         hosts().stream().collect(Collectors.toMap(Host::name, Host::allAddresses));
+    // Primary and client addresses are added again, so that only the others can occur once.
     List<String> usedAddresses =
         Stream.concat(
                 byNode.values().stream().flatMap(Set::stream),
@@ -111,13 +112,15 @@ record ClusterHosts(List<HostNode> nodes) {
     for (String line : runOrFail(host, script).lines().toList()) {
       String[] fields = line.split(" ", 2);
       String peerAddress = fields[0];
-      double millis = Long.parseLong(fields[1]) / 1e3;
-      if (millis < DELAY_SHARE_MIN * expectedMillis.applyAsLong(peerAddress)) {
+      double roundTripMillis = Long.parseLong(fields[1]) / 1e3;
+      if (roundTripMillis < DELAY_SHARE_MIN * expectedMillis.applyAsLong(peerAddress)) {
         throw new FaultNotInjected(
             "%s to %s: a round trip took only %.1f ms"
-                .formatted(host.name(), nameOf(peerAddress), millis));
+                .formatted(host.name(), nameOf(peerAddress), roundTripMillis));
       }
-      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), nameOf(peerAddress), millis));
+      lines.add(
+          "%s to %s and back: %.1f ms"
+              .formatted(host.name(), nameOf(peerAddress), roundTripMillis));
     }
     return lines;
   }

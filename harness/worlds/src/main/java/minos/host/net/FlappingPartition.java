@@ -58,7 +58,7 @@ final class FlappingPartition implements AutoCloseable {
   /** Stops changing the partition, and waits for a change in progress. */
   @Override
   public void close() {
-    toggleTask.cancel(false);
+    toggleTask.cancel(/* mayInterruptIfRunning= */ false);
     scheduler.close();
   }
 }

@@ -27,8 +27,8 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
   }
 
   /**
-   * Lists the files under a folder, except symbolic links, which may point to any file. A running
-   * server may remove files meanwhile.
+   * Lists the files under a folder by relative path. Omits symbolic links, which may point to any
+   * file. Ignores errors, since a running server may remove files meanwhile.
    */
   private List<String> listFilesUnder(Path folder) throws FaultNotInjected {
     return host.runOrFail(
@@ -86,10 +86,11 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
   }
 
   /**
-   * Uploads the server's launch files and gives them the data folder's owner. Keeps existing files,
-   * since the server may have changed them.
+   * Uploads the files that the server needs to start, with the same owner as the data folder. Keeps
+   * existing files, since the server may have changed them.
    *
-   * @param isNewHost if true, overwrites files outside the data folder, which come from the image
+   * @param isNewHost if true, overwrites existing files outside the data folder, since on a new
+   *     host they come from the image
    */
   void uploadLaunchFiles(boolean isNewHost) throws FaultNotInjected {
     for (ServerFile file : launch.files()) {
@@ -103,6 +104,8 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
               "%s cannot get the file %s: %s".formatted(host.name(), file.path(), e.getMessage()),
               e);
         }
+        // "${file%%/*}" is the folder of the file. The last line hands the folders that root owns
+        // in the data folder, such as those just created, to its owner.
         host.upload(
             tempFile,
             """

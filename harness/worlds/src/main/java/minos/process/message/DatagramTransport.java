@@ -38,7 +38,7 @@ final class DatagramTransport implements MessageTransport {
     channel.configureBlocking(false);
     selector = Selector.open();
     SelectionKey unused = channel.register(selector, SelectionKey.OP_READ);
-    Thread.ofPlatform().daemon().name(name + " datagrams").start(this::read);
+    Thread.ofPlatform().daemon().name(name + " datagrams").start(this::receiveUntilClosed);
   }
 
   int port() {
@@ -64,7 +64,7 @@ final class DatagramTransport implements MessageTransport {
     }
   }
 
-  private void read() {
+  private void receiveUntilClosed() {
     ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_DATAGRAM_BYTES);
     try {
       while (channel.isOpen()) {

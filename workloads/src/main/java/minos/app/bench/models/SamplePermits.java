@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** A semaphore; the state is the number of free permits. */
+/** A semaphore; the state's only element is the number of free permits. */
 final class SamplePermits implements SampleObject<List<Long>> {
   private static final long PERMITS = 10;
 

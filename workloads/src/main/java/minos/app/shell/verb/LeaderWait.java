@@ -27,7 +27,7 @@ final class LeaderWait {
   }
 
   /**
-   * Waits until another server is leader; returns at once if there is no majority.
+   * Waits until a server other than the lost one leads; returns at once if there is no majority.
    *
    * @param event what happened to the lost server: {@code is killed}
    */

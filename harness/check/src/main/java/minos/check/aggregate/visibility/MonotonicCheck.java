@@ -43,10 +43,10 @@ public final class MonotonicCheck {
 
   public static CheckFindings run(ObjectHistory history) {
     MonotonicCheck check = new MonotonicCheck(history);
-    boolean hasRows = history.hasOperation("add");
-    history.requireOnly("monotonic", List.of(hasRows ? "add" : "inc", "read"));
+    boolean isCockroachWorkload = history.hasOperation("add");
+    history.requireOnly("monotonic", List.of(isCockroachWorkload ? "add" : "inc", "read"));
     List<Integer> reads = check.findings.requireReads();
-    if (!hasRows) {
+    if (!isCockroachWorkload) {
       check.checkCounters();
     } else if (!reads.isEmpty()) {
       check.checkRows(reads.getLast());
@@ -95,7 +95,7 @@ public final class MonotonicCheck {
   }
 
   private static void addOrder(DependencyGraph.Builder graph, int earlier, int later) {
-    // checkAcyclic expects every constraint as a WR edge, whatever its cause.
+    // checkAcyclic expects every constraint as a write-read (WR) edge, whatever its cause.
     graph.addEdge(earlier, later, DependencyGraph.WR, /* key= */ 0);
   }
 
@@ -120,9 +120,9 @@ public final class MonotonicCheck {
 
   private void checkRows(int read) {
     List<?> rows = history.resultList(read).orElse(List.of());
-    for (int at = 1; at < rows.size(); at++) {
-      Object previousRow = rows.get(at - 1);
-      Object row = rows.get(at);
+    for (int rowIndex = 1; rowIndex < rows.size(); rowIndex++) {
+      Object previousRow = rows.get(rowIndex - 1);
+      Object row = rows.get(rowIndex);
       boolean isInOrder =
           compareRows(read, previousRow, row, VALUE_FIELD) < 0
               && compareRows(read, previousRow, row, TIMESTAMP_FIELD) <= 0;

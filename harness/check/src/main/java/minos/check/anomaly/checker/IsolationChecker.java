@@ -61,18 +61,18 @@ public final class IsolationChecker implements Checker {
   }
 
   /**
-   * Checks the transactions of each operation key (as in Jepsen's independent tests) as a separate
-   * database. The registers within a transaction have keys of their own.
+   * Checks the transactions of each key as a separate database, as in Jepsen's independent tests.
+   * That key belongs to the whole operation; it is not the key of a register within a transaction.
    */
   @Override
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> verdicts = new ArrayList<>();
-    for (int key = 0; key < columns.keys(); key++) {
-      Object keyName = columns.keyAt(key);
+    for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
+      Object keyName = columns.keyAt(keyIndex);
       IntStream operations =
-          IntStream.range(byKey.starts()[key], byKey.starts()[key + 1])
+          IntStream.range(byKey.starts()[keyIndex], byKey.starts()[keyIndex + 1])
               .map(at -> byKey.events()[at])
               .filter(Events::isInvocation)
               .map(Events::operationOf);

@@ -12,10 +12,12 @@ final class CallOrderBuilder {
   private static final int TAKE_PHASE = 0;
   private static final int NO_CHANGE_PHASE = 1;
   private static final int PUT_PHASE = 2;
+  private static final int PHASE_BITS = 2;
+  private static final int INDEX_BITS = Integer.SIZE;
 
   private final int[] calls;
 
-  /** For each call, from the high bits down: its moment, phase (2 bits) and index (32 bits). */
+  /** For each call, from the high bits down: its moment, phase and index in {@link #calls}. */
   private final long[] sortKeys;
 
   private int size;
@@ -52,7 +54,7 @@ final class CallOrderBuilder {
   }
 
   private void add(int call, long moment, long phase) {
-    sortKeys[size] = moment << 34 | phase << 32 | size;
+    sortKeys[size] = moment << (PHASE_BITS + INDEX_BITS) | phase << INDEX_BITS | size;
     calls[size++] = call;
   }
 
