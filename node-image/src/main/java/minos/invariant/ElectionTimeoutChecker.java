@@ -26,7 +26,7 @@ final class ElectionTimeoutChecker {
 
   private final Map<NodeId, Timer> timers = new HashMap<>();
 
-  /** The latest time measured between two Pre-Votes of one server, whichever server that was. */
+  /** The timeout measured last, on any server: the time between two of that server's Pre-Votes. */
   private long lastTimeoutNanos;
 
   private int equalTimeoutsInARow;

@@ -9,9 +9,9 @@ import java.util.function.LongFunction;
 
 /**
  * Changes the cluster's membership in three steps. New servers catch up as learners (dissertation
- * §4.2.1), the cluster enters joint consensus, and then it switches to the new members (§6). Each
- * step is a log entry that must commit before the next. A new leader completes a half-finished
- * change.
+ * §4.2.1), the cluster enters joint consensus, and then it switches to the new members (Raft paper
+ * §6). Each step is a log entry that must commit before the next. A new leader completes a
+ * half-finished change.
  *
  * <p>A leader also logs each member's incarnation (a random id of its disk), so that peers reject a
  * wiped server. Initial members are logged in the first entry, and new servers before they become
@@ -35,7 +35,7 @@ record Reconfiguration(
     } else if (isDuplicate(leadership, requested)) {
       leadership.pendingChange().orElseThrow().requestIds().add(request);
     } else if (rules.mayBeginChange(isChangeInProgress(leadership))) {
-      // Only with a planted flaw can another change still be pending here.
+      // Only with a planted flaw (a deliberate bug) can another change still be pending here.
       leadership
           .pendingChange()
           .ifPresent(
@@ -230,8 +230,8 @@ record Reconfiguration(
 
   /**
    * Returns the membership with newly learned incarnations; empty if there is nothing to log yet.
-   * The leader waits until it knows all incarnations; during a membership change, those of the
-   * learners suffice.
+   * Normally the leader waits until it knows every member's incarnation. During a membership
+   * change, it waits only for those of the learners.
    */
   private Optional<Membership> withNewIncarnations(LeaderState leadership) {
     Membership current = server.membership();

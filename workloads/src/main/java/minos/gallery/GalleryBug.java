@@ -31,8 +31,8 @@ record GalleryBug(
    * The criteria for attributing a violation to this bug.
    *
    * @param expectedAnomalies the anomalies or findings that the bug causes
-   * @param triggerFaults prefixes of fault labels, of which one must match an injected fault; empty
-   *     if the bug needs no fault
+   * @param triggerFaults prefixes of fault labels; some injected fault must start with one of them;
+   *     empty if the bug needs no fault
    */
   record Symptoms(List<String> expectedAnomalies, List<String> triggerFaults) {
     boolean matches(ObservedViolation violation) {

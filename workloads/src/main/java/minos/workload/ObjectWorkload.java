@@ -34,7 +34,8 @@ record ObjectWorkload(
      * Draws the next change of an object.
      *
      * @param newValue a value that no earlier change has used
-     * @param lastValue value of the last requested change; 0 if there is none
+     * @param lastValue the {@code newValue} of the previous change drawn for this key; 0 if there
+     *     is none
      */
     Invocation draw(long key, long newValue, long lastValue, Seed seed);
   }
@@ -77,7 +78,7 @@ record ObjectWorkload(
     // These two settings are read only to reject invalid values.
     boolean unusedReadsFromAll = options.settings().readsFromAll();
     OptionalInt unusedReadsPerNode = options.settings().readsPerNode();
-    int readsPerWrite = options.settings().count(ReadsAfterWrites.SETTING, 0);
+    int readsPerWrite = options.settings().count(ReadsAfterWrites.SETTING, /* defaultValue= */ 0);
     return readsPerWrite == 0 ? operations : new ReadsAfterWrites(this, readsPerWrite, operations);
   }
 

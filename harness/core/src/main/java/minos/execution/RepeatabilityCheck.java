@@ -35,8 +35,8 @@ record RepeatabilityCheck(RunnableTest run) {
 
   Verdict check(History recorded) {
     List<String> threadCreators = new ArrayList<>();
-    // Records who creates threads during the reruns. The value is true only on this thread, and the
-    // JDK passes it to childValue, on the creator's stack, for each new thread.
+    // Record who creates threads during the reruns. For each new thread, the JDK calls childValue
+    // on the creating thread, with that thread's value, which is true only on this one.
     InheritableThreadLocal<Boolean> threadDetector =
         new InheritableThreadLocal<>() {
           @Override

@@ -57,7 +57,7 @@ public final class RunExecution {
   }
 
   /**
-   * Creates a run that shares, with other runs of its store, which faults were tested so far.
+   * Creates a run that shares a memory of the faults tested so far with other runs of its store.
    * Simulated runs ignore that memory to stay deterministic.
    */
   public RunExecution(RunRequest request, RunListener listener, StoreMemory sharedMemory) {
@@ -121,6 +121,7 @@ public final class RunExecution {
     // try other faults.
     storeMemory.addTested(finished.faults());
     Outcome outcome = finished.outcome();
+    // The opening is the first faults of a dense schedule; later runs skip those already survived.
     storeMemory.addOpeningCoverage(request.test(), finished.faults(), outcome.validity());
     if (outcome.findings().isEmpty()) {
       storeMemory.addCleanRun(finished.faults());
@@ -224,8 +225,8 @@ public final class RunExecution {
   }
 
   /**
-   * Starts and probes the cluster. The probe writes large values to find the store's limits; if
-   * that may have damaged the cluster, starts a fresh one so that the run does not fail.
+   * Starts the cluster, and probes the store's size limits by writing large values. If that may
+   * have damaged the cluster, starts a fresh one so that the run does not fail.
    */
   private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
     Cluster cluster = startCluster(folder, time);
@@ -272,7 +273,7 @@ public final class RunExecution {
     return cluster;
   }
 
-  /** Starts a fault journal if faults outlive a killed process. */
+  /** Starts a fault journal if faults would stay active after Minos is killed. */
   private ActiveFaultJournal openJournal(RunFolder folder) throws FileAccessException {
     return request.test().deployment().world().keepsJournal()
         ? ActiveFaultJournalFile.begin(folder, runName(folder), request.keepsCluster())
@@ -311,8 +312,8 @@ public final class RunExecution {
   }
 
   /**
-   * Saves stacks and node data. It copies the data even if nothing has failed yet, since the
-   * cluster is gone before the verdict is known.
+   * Saves the servers' stack traces and data. It copies the data even if nothing has failed yet,
+   * since the cluster is gone before the verdict is known.
    */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {

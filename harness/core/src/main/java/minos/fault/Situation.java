@@ -3,8 +3,8 @@ package minos.fault;
 import java.util.Locale;
 
 /**
- * A cluster state reached only by several faults in the right order. Runs count these states, and
- * aim for the rarest.
+ * A cluster state reached only by several faults in the right order. Runs count how often they
+ * reach each, and choose faults that lead to the rarest.
  */
 public enum Situation {
   /** DIFF is ZooKeeper's word for catching up from the log. */

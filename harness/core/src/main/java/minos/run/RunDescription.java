@@ -116,7 +116,7 @@ public final class RunDescription {
     return has(option) ? this : with(option, value);
   }
 
-  /** A copy that sets an unset option explicitly to its default. */
+  /** A copy in which the option is explicit, with its default if it was unset. */
   public <T> RunDescription withExplicitDefault(RunOption<T> option) {
     return with(option, get(option));
   }

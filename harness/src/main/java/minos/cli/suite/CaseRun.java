@@ -13,7 +13,7 @@ sealed interface CaseRun permits LocalCaseRun, ProcessCaseRun {
    */
   CaseRunResult execute() throws FileAccessException;
 
-  /** Whether the store has yet to serve a request. Until then, its CPU use is not typical. */
+  /** Whether the store has not served any request yet. Until then, its CPU use is not typical. */
   default boolean isStarting() {
     return false;
   }

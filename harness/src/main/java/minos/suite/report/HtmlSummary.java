@@ -210,7 +210,10 @@ public final class HtmlSummary {
         : "a server failed";
   }
 
-  /** The last attempt's store failure; empty for a consistency violation. */
+  /**
+   * How the store failed in the last attempt, such as by not recovering; empty for a consistency
+   * violation.
+   */
   private static Optional<StoreFailure> storeFailure(CaseReport caseReport) {
     return caseReport.finding().flatMap(finding -> StoreFailure.byDisplayName(finding.anomaly()));
   }

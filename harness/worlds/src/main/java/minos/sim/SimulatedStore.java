@@ -63,8 +63,8 @@ public class SimulatedStore implements SystemUnderTest {
   }
 
   /**
-   * The optional faults that the store must also survive, out of {@code CRASH_POINT} and {@code
-   * DISK_ROT} (see {@link SimSystem#roleOf}), {@code WIPE} and {@code WIPE_RESTART}, {@code
+   * The optional faults that the store must also survive. The choices are: {@code CRASH_POINT} and
+   * {@code DISK_ROT} (see {@link SimSystem#roleOf}); {@code WIPE} and {@code WIPE_RESTART}; {@code
    * MEMBERSHIP} and {@code MEMBER_ROLES} (see {@link SimSystem#members}).
    */
   protected Set<Capability> tolerates() {

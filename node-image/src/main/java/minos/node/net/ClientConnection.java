@@ -82,19 +82,19 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
       case Frame.Ping() -> send(new Frame.Pong());
       case Frame.Admin(ServerAdminRequest request) ->
           handler.onRequest(request, response -> send(new Frame.AdminAnswer(response)));
-      case Frame.Subscribe f -> {
-        boolean isAccepted = subscription.subscribe(f.from());
+      case Frame.Subscribe subscribe -> {
+        boolean isAccepted = subscription.subscribe(subscribe.from());
         if (!isAccepted) {
-          throw f.unexpectedError();
+          throw subscribe.unexpectedError();
         }
       }
-      case Frame.Hello f -> throw f.unexpectedError();
-      case Frame.Pong f -> throw f.unexpectedError();
-      case Frame.Peer f -> throw f.unexpectedError();
-      case Frame.Answer f -> throw f.unexpectedError();
-      case Frame.AdminAnswer f -> throw f.unexpectedError();
-      case Frame.Committed f -> throw f.unexpectedError();
-      case Frame.SubscriptionEnded f -> throw f.unexpectedError();
+      case Frame.Hello unexpected -> throw unexpected.unexpectedError();
+      case Frame.Pong unexpected -> throw unexpected.unexpectedError();
+      case Frame.Peer unexpected -> throw unexpected.unexpectedError();
+      case Frame.Answer unexpected -> throw unexpected.unexpectedError();
+      case Frame.AdminAnswer unexpected -> throw unexpected.unexpectedError();
+      case Frame.Committed unexpected -> throw unexpected.unexpectedError();
+      case Frame.SubscriptionEnded unexpected -> throw unexpected.unexpectedError();
     }
   }
 

@@ -11,8 +11,9 @@ import minos.raft.NodeId;
 
 /**
  * Reads and repairs the log at startup. Removes a torn write, and sets damaged data aside in
- * quarantine files. The log consists of numbered files (segments). The vote file's latest slot
- * (record) holds term and vote, and the log's extent: which segments are in use.
+ * quarantine files. The log consists of numbered files (segments). A separate vote file has records
+ * called slots. The latest slot holds the term, the vote, and the log's extent: which segments are
+ * in use.
  */
 record LogRecovery(
     Disk disk, DurableLog.Settings settings, Consumer<String> logger, LogSegments segments) {

@@ -34,7 +34,9 @@ import picocli.CommandLine.Option;
       "  minos bench raft --outstanding 64 --keys 1000000"
     })
 final class RaftBenchCommand implements Callable<Integer> {
-  /** The server's default. Followers time out after a random 1x to 2x this value. */
+  /**
+   * The server's default election timeout. Followers time out after a random 1x to 2x this value.
+   */
   private static final long ELECTION_TIMEOUT_MILLIS = 300;
 
   private static final int MAX_KEYS = 9_000_000;
@@ -115,9 +117,10 @@ final class RaftBenchCommand implements Callable<Integer> {
   }
 
   private void validate() throws BadArguments {
-    for (int level : outstanding) {
+    for (int requestCount : outstanding) {
       BadArguments.unless(
-          level >= 1 && level <= 2048, "--outstanding " + level + ": must be 1 to 2048");
+          requestCount >= 1 && requestCount <= 2048,
+          "--outstanding " + requestCount + ": must be 1 to 2048");
     }
     if (seconds < 1 || rounds < 1 || leaderKills < 0 || keys < 0 || keys > MAX_KEYS) {
       throw new BadArguments(

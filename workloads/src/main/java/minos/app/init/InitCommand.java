@@ -119,7 +119,8 @@ public final class InitCommand implements Callable<Integer> {
     }
     long tryStartMillis = WallClock.now().toEpochMilli();
     int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
-    // "minos try" gives each server a new data folder, so the watched files should not change.
+    // "minos try" gives each server a new data folder, so the data files that the servers used
+    // while init watched them should not change.
     Optional<Path> reusedDataFile =
         description.dataFiles().stream()
             .filter(it -> it.toFile().lastModified() > tryStartMillis)
@@ -153,8 +154,8 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   /**
-   * Lists the documented commands and, on a terminal, lets the user choose. Only chosen commands
-   * are run.
+   * Lists the commands found in the project's files and, on a terminal, lets the user choose. Only
+   * chosen commands are run.
    */
   private void promptForCommands(List<String> suggestions) throws IOException {
     console.say(

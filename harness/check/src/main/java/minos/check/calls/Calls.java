@@ -8,7 +8,7 @@ import minos.history.Columns;
 import minos.history.Operation;
 
 /**
- * The operations on one object, called calls and numbered in invocation order. An event's
+ * The <em>calls</em> (operations) on one object, numbered in invocation order. An event's
  * <em>rank</em> is its position among the object's events. Calls that the model cannot tell apart
  * have the same <em>kind</em>. Failed operations and reads of unknown outcome are omitted, since
  * they constrain nothing.

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Uses a model to determine which values an operation added, observed or removed. On a register,
- * its {@link Access} has the values that it "finds" (reads) and "leaves" (writes).
+ * its {@link Access} says whether it reads ({@code finds}) and writes ({@code leaves}), and which
+ * values ({@code found}, {@code left}).
  */
 record OperationEffects(Model<?> model) {
   private static final Set<String> ADD_NAMES = Set.of("enqueue", "push", "add", "append");

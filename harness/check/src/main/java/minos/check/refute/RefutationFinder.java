@@ -62,17 +62,21 @@ public record RefutationFinder(
   }
 
   /**
-   * The fallback proof: these calls have no legal order. Its list of states may be incomplete,
-   * since the search applies calls of unknown outcome only when a result needs them.
+   * The fallback proof: these calls have no legal order. Its list of the object's possible states
+   * may be incomplete, since the search applies calls of unknown outcome only when a result needs
+   * them.
    */
   private Certificate noOrderCertificate(BitSet core) {
-    boolean hasMoreStates =
+    boolean mayHaveMoreStates =
         transitions.mergesStates()
             || IntStream.range(0, calls.size())
                 .filter(calls::isCrashed)
                 .anyMatch(call -> calls.invoked()[call] < calls.returned()[violation.call()]);
     List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
-        operations, calls.operation(violation.call()), violation.possibleStates(), hasMoreStates);
+        operations,
+        calls.operation(violation.call()),
+        violation.possibleStates(),
+        mayHaveMoreStates);
   }
 }

@@ -90,7 +90,10 @@ public record BoundedStaleness(
     }
   }
 
-  /** Prefixes the reasons in all parts of a verdict; each verdict with parts gets the name. */
+  /**
+   * Prefixes all reasons of a verdict, recursively. Composite verdicts get {@code name} as their
+   * checker.
+   */
   static Verdict withReasonPrefix(String name, String reasonPrefix, Verdict verdict) {
     if (!verdict.parts().isEmpty()) {
       return Verdict.of(

@@ -117,7 +117,10 @@ final class OperationsByProcess<S> {
     return areRegisters;
   }
 
-  /** The value that an operation reads ("finds") and the one that it writes ("leaves"). */
+  /**
+   * What an operation reads ({@code finds}, {@code found}) and writes ({@code leaves}, {@code
+   * left}); empty unless the objects are registers.
+   */
   Optional<Access> access(int operation) {
     return areRegisters ? model.access(calls[operation]) : Optional.empty();
   }

@@ -83,6 +83,6 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     return fault
         .type()
         .packetFault()
-        .map(trouble -> new Disturbance(trouble, fault.value().amounts()));
+        .map(packetFaultType -> new Disturbance(packetFaultType, fault.value().amounts()));
   }
 }

@@ -10,7 +10,8 @@ import minos.cluster.Roles;
 
 /**
  * Limits data loss in a run to a minority of each role, since no store survives losing a majority.
- * Removed members count too, since a smaller cluster tolerates fewer losses.
+ * Removed members count too, since a smaller cluster tolerates fewer losses. To reserve a node is
+ * to count it against this limit.
  */
 final class DataLossLimit {
   private final Supplier<Roles> roles;

@@ -134,8 +134,8 @@ final class FileCorruptor {
   }
 
   /**
-   * Starts the node and returns whether it responds; it may exit at once, or after it has read the
-   * file.
+   * Starts the node and returns whether it is up. A server that rejects the damaged file may exit
+   * at once, or only when it reads the file.
    */
   private boolean tryStart(Node node) throws FaultNotInjected {
     try {
@@ -175,8 +175,9 @@ final class FileCorruptor {
   /**
    * Restores the original bytes, unless the server has handled the corrupted file itself.
    *
-   * @return how the node was healed; empty if it was no target of this class, or if its server was
-   *     built for tests. The caller then heals it through its {@link Saboteur}
+   * @return how the node was healed; empty if this class did not target it, or if its server
+   *     reports its readiness, as only servers built for tests do. The caller then heals the node
+   *     through its {@link Saboteur}, the interface for disk faults
    */
   Optional<String> heal(Node node) throws FaultNotInjected {
     DamagedFile damagedFile = damageByNode.remove(node.name());

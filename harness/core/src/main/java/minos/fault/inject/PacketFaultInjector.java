@@ -10,7 +10,10 @@ import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.generate.Seed;
 
-/** Delays, loses, duplicates or corrupts packets between nodes. */
+/**
+ * Delays, loses, duplicates or corrupts packets between nodes. A {@link Disturbance} is such a
+ * fault with its amount (strength) at each node; {@code calm} ends it.
+ */
 record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {

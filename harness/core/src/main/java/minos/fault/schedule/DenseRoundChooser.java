@@ -18,7 +18,10 @@ import minos.generate.Seed;
  * instance.
  *
  * <p>A store is "slow" if its failover may take 5 s or more. A "succession" is a round in which a
- * follower lags, catches up and becomes the leader.
+ * follower lags, catches up and becomes the leader. In an "outage", one node is cut off and
+ * returns, while some node gets a fault at a system call. The "opening" is the blackout and the
+ * long isolation of the leader with which a run begins, unless an earlier run of its suite has
+ * passed them. "Ballast" is bulk data written in the background.
  */
 final class DenseRoundChooser {
 
@@ -87,8 +90,8 @@ final class DenseRoundChooser {
   }
 
   Choice choose() {
-    // Prefer missed types in only half of the rounds: a type that never takes effect stays missed,
-    // and would crowd out the others.
+    // Prefer the types that the suite has not tested, but only in half of the rounds: a type that
+    // never takes effect stays untested, and would crowd out all other types.
     if (chanceOneIn(2, "missed types")) {
       faults.preferOnce(typesMissedBySuite());
     }
@@ -122,7 +125,7 @@ final class DenseRoundChooser {
     OutageRound outage = new OutageRound(faults, targets, steps);
     CatchUpRound catchUp = new CatchUpRound(faults, targets, steps);
     FormerLeaderRound formerLeader = new FormerLeaderRound(faults, targets, steps);
-    // Outages and catch-ups test system calls only in passing, so a dedicated round comes first.
+    // Outages and catch-ups test system call faults only in passing, so their own round is first.
     boolean areSyscallFaultsUrgent =
         view.hasSlowFailover() && faults.hasUntested(hasDenseUse(DenseUse.AT_CALL));
     if (areSyscallFaultsUrgent && maintenance.hasSyscallFaults()) {
@@ -169,10 +172,12 @@ final class DenseRoundChooser {
     return choice(RoundKind.CATCH_UP, round.draw(/* lagNanos= */ 0));
   }
 
+  /** How long to isolate a follower so that it needs a snapshot; adapts to earlier rounds. */
   private FollowerLag snapshotLag() {
     return past.lag()
         .map(last -> last.next(view, elapsedNanos))
-        .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), elapsedNanos));
+        .orElseGet(
+            () -> new FollowerLag(/* level= */ seed.child("absence").below(2), elapsedNanos));
   }
 
   private Choice choice(RoundKind kind, List<RoundStep> drawnSteps) {
@@ -233,7 +238,10 @@ final class DenseRoundChooser {
     return view.hasSlowFailover() && untestedRequiredTypes().isEmpty() && chanceOneIn(2, "outage");
   }
 
-  /** The round depends on quick restarts and elections, so a slow store does not get it. */
+  /**
+   * A {@link FormerLeaderRound} depends on quick restarts and elections, so a slow store does not
+   * get it.
+   */
   private boolean isFormerLeaderDue() {
     return !view.hasSlowFailover() && longIsolationCount() > 0 && chanceOneIn(3, "former leader");
   }
@@ -244,21 +252,23 @@ final class DenseRoundChooser {
         .allMatch(hasDenseUse(DenseUse.AT_CALL))) {
       return true;
     }
-    boolean othersTested = untestedTypes.stream().allMatch(hasDenseUse(DenseUse.AT_CALL));
+    boolean areNonSyscallTypesTested =
+        untestedTypes.stream().allMatch(hasDenseUse(DenseUse.AT_CALL));
     if (targets.roles().nodeCount() == 1) {
       // Most bugs of a single server are in its file handling.
-      return othersTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
+      return areNonSyscallTypesTested ? !chanceOneIn(4, "calls") : chanceOneIn(4, "calls");
     }
-    boolean areOnlySyscallFaultsUntested = othersTested && !untestedTypes.isEmpty();
+    boolean areOnlySyscallFaultsUntested = areNonSyscallTypesTested && !untestedTypes.isEmpty();
     return areOnlySyscallFaultsUntested || chanceOneIn(view.hasBallast() ? 2 : 8, "calls");
   }
 
   private boolean hasUrgentFaults() {
-    // Only random walks have background faults, and the run is extended until those are tested.
-    boolean isWalkOverdue =
+    // Background faults, which last a whole round, occur only in rounds of random moves. The run
+    // is extended until they are tested.
+    boolean isBackgroundFaultOverdue =
         elapsedNanos >= OVERDUE_NANOS
             && preferredTypes().stream().anyMatch(hasDenseUse(DenseUse.BACKGROUND));
-    return isCustomFaultDue() || !overdueTypes().isEmpty() || isWalkOverdue;
+    return isCustomFaultDue() || !overdueTypes().isEmpty() || isBackgroundFaultOverdue;
   }
 
   /** Custom faults are short, and must be tested alone before other rounds use them. */

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * that lag, the voters. Only the successor can win that election, so whatever its catch-up got
  * wrong becomes the state of the store.
  *
- * <p>With five nodes, where {@code -} is isolated and {@code *} is an extra fault:
+ * <p>With five nodes, where {@code -} is isolated and {@code *} is an optional extra fault, which
+ * hits while a node rejoins:
  *
  * <pre>
  * leader    ==================--------*===
@@ -37,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class SuccessionRound {
 
   /**
-   * Time for a slow store (one with long failovers) to retry a failed write; a buggy node may
-   * continue as if it had succeeded.
+   * How long a node of a slow store (one with long failovers) gets to retry a failed disk write. A
+   * buggy node may continue as if the write had succeeded.
    */
   private static final long RETRY_NANOS = 2_000_000_000L;
 
@@ -52,8 +53,8 @@ final class SuccessionRound {
   private static final int REPEAT_SYSCALL_FAULT_PERCENT = 45;
 
   /**
-   * The chance that a slow store's nodes are isolated by a partition, and by no other fault.
-   * Restarts take most of such a store's time, so kills are reserved for the extra faults.
+   * The chance that only partitions are considered for isolating a slow store's nodes. Restarts
+   * take most of such a store's time, so kills are reserved for the extra faults.
    */
   private static final int PREFER_PARTITION_PERCENT = 70;
 
@@ -89,7 +90,7 @@ final class SuccessionRound {
         DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::isSelectedForMainRole);
   }
 
-  /** A majority must remain without the lagging followers. */
+  /** Whether some fault can make a follower lag, while a majority remains without it. */
   boolean isPossible() {
     return faults.has(causesLag) && followers.size() > 1;
   }
@@ -97,7 +98,8 @@ final class SuccessionRound {
   /**
    * Draws the whole round.
    *
-   * @param snapshotLagNanos how long a node stays away if it should need a snapshot
+   * @param snapshotLagNanos how long a node stays away when the plan wants it to catch up by a
+   *     snapshot
    */
   List<RoundStep> draw(SuccessionPlan plan, long snapshotLagNanos) {
     List<RoundStep> voterHeals = new ArrayList<>();
@@ -151,10 +153,11 @@ final class SuccessionRound {
       steps.add(leaderHeal);
       return;
     }
-    String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
+    String extraFaultTarget =
+        steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
     rejoin(
         voterHeals,
-        victim,
+        extraFaultTarget,
         extraFaults.get(RejoinPoint.ELECTION),
         /* hasMajorityWithoutNode= */ false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
@@ -196,8 +199,8 @@ final class SuccessionRound {
   }
 
   /**
-   * Heals faults, and injects the extra fault while the node rejoins. If the user did not select
-   * that fault, isolates the node again instead.
+   * Heals faults, and injects the extra fault while the node rejoins. If the run has no fault type
+   * for that extra fault, isolates the node again instead.
    *
    * @param hasMajorityWithoutNode whether clients are served while the node is isolated
    */

@@ -28,9 +28,9 @@ import minos.results.RunInfo;
  * Reads the logs and events of a run's nodes. Times are relative to the run's start; without a
  * start time, nothing is returned.
  *
- * <p>A line's arrival time is when Minos received it. A line gets its own timestamp if the node's
- * clock was accurate or the arrival time is unknown, and otherwise its arrival time. A line with
- * neither gets the previous line's time.
+ * <p>A line's arrival time is when Minos received it. A line is dated by the timestamp in its text
+ * if the node's clock was accurate or the arrival time is unknown. Otherwise it is dated by its
+ * arrival time. A line with neither gets the previous line's time.
  *
  * @param correction corrects for clock faults
  */
@@ -38,8 +38,8 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   private static final int LINE_LENGTH_MAX = 300;
 
   /**
-   * The maximum number of lines from each log, since nobody reads more; not for {@link
-   * #verbatimLogs}.
+   * The maximum number of lines from each log, since nobody reads more. {@link #verbatimLogs} has
+   * no limit.
    */
   private static final int LINES_PER_LOG_MAX = 20_000;
 

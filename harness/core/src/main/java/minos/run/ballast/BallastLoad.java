@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes ballast (bulk background data) as fast as the store accepts it, and reads old keys at each
- * node. The {@link BallastLedger} checks each result at once; nothing enters the history. Used on
- * the run's event loop.
+ * node. The {@link BallastLedger} checks each result at once; nothing enters the history. A change
+ * is a write or a delete. Used on the run's event loop.
  */
 public final class BallastLoad implements AutoCloseable {
   private static final long MILLISECOND = 1_000_000;
@@ -35,6 +35,9 @@ public final class BallastLoad implements AutoCloseable {
 
   /** Latencies up to this never trigger a backoff, even for a very fast store. */
   private static final long LATENCY_SLACK_NANOS = 2 * MILLISECOND;
+
+  private static final int TOLERATED_LATENCY_FACTOR = 3;
+  private static final int BACKOFF_FACTOR = 3;
 
   /** How many keys are read from a node in a burst after it has come back or become leader. */
   private static final int BURST_KEYS = 100;
@@ -219,9 +222,9 @@ public final class BallastLoad implements AutoCloseable {
    */
   private long backoffNanos(long latencyNanos) {
     bestLatencyNanos = Math.min(bestLatencyNanos, latencyNanos);
-    long toleratedNanos = 3 * bestLatencyNanos + LATENCY_SLACK_NANOS;
+    long toleratedNanos = TOLERATED_LATENCY_FACTOR * bestLatencyNanos + LATENCY_SLACK_NANOS;
     long excessNanos = latencyNanos - toleratedNanos;
-    return Math.clamp(3 * excessNanos, 0, PAUSE_MAX_NANOS);
+    return Math.clamp(BACKOFF_FACTOR * excessNanos, 0, PAUSE_MAX_NANOS);
   }
 
   /** Reads random keys at one node. */

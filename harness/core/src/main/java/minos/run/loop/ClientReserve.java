@@ -64,7 +64,8 @@ final class ClientReserve {
 
   /** Distinguishes a hang from saturation, where all clients are busy but each request is fast. */
   private boolean areMostClientsOverdue(long nowNanos) {
-    // The oldest come first, so if the first operation beyond half is overdue, most are.
+    // The oldest come first, so if the operation at position clientCount / 2 is overdue, so are
+    // all before it: more than half of the clients.
     return pendingStartTimes.values().stream()
         .skip(clientCount / 2)
         .findFirst()

@@ -34,7 +34,10 @@ import minos.run.trust.ClientRecoveryCheck;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the final reads: first the workload's, then reads of all other changed objects. */
+/**
+ * Performs the final reads: first the workload's, then reads of the objects that the run has
+ * changed but the workload's reads did not cover.
+ */
 final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
@@ -44,7 +47,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private enum Stage {
     /** The workload's own reads, each repeated until it succeeds: the store has to recover. */
     WORKLOAD,
-    /** The other changed objects, at each node that answers. */
+    /** At each node that answers, the changed objects that it has not returned yet. */
     EACH_NODE,
     /**
      * Objects that no node has returned yet. Each read goes to any node, and is retried until it
@@ -227,8 +230,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     Map<String, String> statusByNode = new LinkedHashMap<>();
     List<Node> nodesToDescribe = hasMissingReads() ? nodes : List.of();
     for (Node node : nodesToDescribe) {
-      boolean answersNameNodes = !lastAnswers.isEmpty();
-      boolean shouldHaveAnswered = answersNameNodes && clientNodes.contains(node.name());
+      boolean clientsReportNodes = !lastAnswers.isEmpty();
+      boolean shouldHaveAnswered = clientsReportNodes && clientNodes.contains(node.name());
       String defaultStatus = shouldHaveAnswered ? "no answer" : "running";
       statusByNode.put(
           node.name(),
@@ -291,7 +294,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   private void recordWorkloadRead(Invocation read, boolean isOk) {
-    objectReads.addTemplate(read);
+    objectReads.addTemplate(read); // later stages model their reads on this one
     if (read.extra().get(Client.CONTINUE_AT) instanceof String node) {
       queriedNodes.add(node);
       if (isOk) {

@@ -86,13 +86,13 @@ record ServerShell(
    * A command that has ended.
    *
    * @param command the command with its placeholders filled in
-   * @param problem such as {@code exit code 1}; empty if it succeeded
+   * @param problem why it failed, such as {@code exit code 1}; empty if it succeeded
    * @param output what it printed, in one line
    */
   record FinishedCommand(String command, String problem, String output) {
     private static final int OUTPUT_CHARS_MAX = 300;
 
-    /** Quotes the end of a long output, because programs report errors there. */
+    /** Keeps only the end of a long output, because programs report errors there. */
     static FinishedCommand exited(String command, int exitCode, String output) {
       String line = output.strip().replaceAll("\\s+", " ");
       String tail =

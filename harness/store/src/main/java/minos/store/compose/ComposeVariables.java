@@ -16,13 +16,14 @@ import minos.yaml.YamlNode;
  */
 record ComposeVariables(String file, Map<String, String> values) {
   /**
-   * Matches {@code $$}, {@code $NAME} and {@code ${NAME}}. If the name has an operator such as
-   * {@code :-}, stops after it, since the operand may nest variables.
+   * Matches {@code $$}, {@code $NAME} and {@code ${NAME}}. If an operator such as {@code :-}
+   * follows the name, the match ends with that operator, since the operand may nest variables.
    */
   private static final Pattern VARIABLE =
       Pattern.compile(
-          "\\$(?:(?<dollar>\\$)|(?<bare>[A-Za-z_]\\w*)"
-              + "|\\{(?<braced>\\w+)(?:\\}|(?<operator>:?[-?+])))");
+          "\\$(?:(?<dollar>\\$)" // $$
+              + "|(?<bare>[A-Za-z_]\\w*)" // $NAME
+              + "|\\{(?<braced>\\w+)(?:\\}|(?<operator>:?[-?+])))"); // ${NAME} or ${NAME:-
 
   private static final String MERGE = "<<";
 

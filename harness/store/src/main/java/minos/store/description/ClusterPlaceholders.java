@@ -81,7 +81,8 @@ public record ClusterPlaceholders(
       each.ports()
           .forEach((portName, number) -> scalars.put(each.node() + "." + portName, "" + number));
     }
-    // References to a role, such as {db.members}. A single value is that of the role's first node.
+    // References to a role, such as {db.members}. A scalar, such as {db.address}, refers to the
+    // role's first node.
     List<RoleDescription> namedRoles = store.hasRoles() ? store.roles() : List.of();
     for (RoleDescription role : namedRoles) {
       String prefix = role.name() + ".";

@@ -20,7 +20,8 @@ public record FileTemplate(String target, String text) {
    */
   private static final Pattern BRACES =
       Pattern.compile(
-          "\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}");
+          "\\{(?<literal>\\{[a-z][\\w.|+;/-]*\\})\\}" // {{name}}
+              + "|(?<!\\$)\\{[a-z][\\w.|+;/-]*(?:\\| )?\\}"); // {name} or {name| }, but not ${name}
 
   /** The placeholders in a line, each as a separate template. */
   public static List<TextTemplate> placeholders(String line) {

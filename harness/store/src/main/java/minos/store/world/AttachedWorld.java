@@ -64,7 +64,7 @@ public final class AttachedWorld implements StoreWorld {
           (Attachment.Addresses) role.startup().attached().orElseThrow();
       Attachment.Address address = addresses.all().get(role.numberInRole(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());
-      // The port of an attached address stands for the first port of the description.
+      // The address's port replaces the number of the first port that the description declares.
       ports.put(role.server().ports().getFirst().name(), address.port());
       int nodeNumber = locations.size() + 1;
       locations.add(

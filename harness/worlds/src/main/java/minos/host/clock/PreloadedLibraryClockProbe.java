@@ -10,7 +10,7 @@ import minos.time.Polling;
 
 /**
  * Reads the clocks of a server started by {@code launch.sh}. Runs a second process with the same
- * preloaded library and clock setting.
+ * preloaded library (libfaketime) and clock setting.
  */
 public record PreloadedLibraryClockProbe(Host host) implements ClockProbe {
   private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(5);
@@ -70,6 +70,7 @@ public record PreloadedLibraryClockProbe(Host host) implements ClockProbe {
    */
   @Override
   public void requireChangesReachServer(ClockSetter setter) throws FaultNotInjected {
+    // launch.sh writes this file if it cannot preload libfaketime.
     String refusalReason =
         host.run("cat " + ServerClocks.TOOLS_FOLDER + "/refused 2>/dev/null").output().strip();
     if (!refusalReason.isEmpty()) {

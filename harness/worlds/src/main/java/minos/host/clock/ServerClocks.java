@@ -76,7 +76,7 @@ public final class ServerClocks implements NodeClock {
 
   /** Wraps the command of a server so that its clocks can be set. */
   public static List<String> withFaketime(List<String> command) {
-    String scriptName = "minos";
+    String scriptName = "minos"; // becomes $0
     List<String> argv =
         new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, scriptName));
     argv.addAll(command);
@@ -125,7 +125,10 @@ public final class ServerClocks implements NodeClock {
     };
   }
 
-  /** Verifies that the clocks of the node are right and its timers accurate. */
+  /**
+   * Verifies that the clocks of the node can be changed, show the true time, and keep its timers
+   * accurate.
+   */
   public Evidence selfTest() throws FaultNotInjected {
     probe.requireChangesReachServer(() -> writeOffset(0));
     return verifyOffset(0);

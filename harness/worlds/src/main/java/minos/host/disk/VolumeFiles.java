@@ -16,7 +16,7 @@ public final class VolumeFiles implements StoredFiles {
   private static final long MAX_FILE_BYTES = 256L << 20;
 
   private final Path folder;
-  private final BiPredicate<StoredFiles.Kind, String> layout;
+  private final BiPredicate<StoredFiles.Kind, String> isFileOfKind;
 
   /**
    * Opens a data folder.
@@ -30,7 +30,7 @@ public final class VolumeFiles implements StoredFiles {
           folder + ": changing files of a node needs root on the Docker host");
     }
     this.folder = folder;
-    this.layout = layout;
+    this.isFileOfKind = layout;
   }
 
   private interface FileAction<T> {
@@ -48,7 +48,7 @@ public final class VolumeFiles implements StoredFiles {
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
-    return fileNames().stream().filter(name -> layout.test(kind, name)).toList();
+    return fileNames().stream().filter(name -> isFileOfKind.test(kind, name)).toList();
   }
 
   /** Lists the files, except symbolic links, which may point to any file of this machine. */

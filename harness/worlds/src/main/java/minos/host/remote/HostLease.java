@@ -48,8 +48,8 @@ final class HostLease {
   /**
    * Locks the host, installs {@code node.sh} and the script that removes Minos's network rules,
    * cleans up after an earlier run, and starts the guard. The guard gets a session of its own, so
-   * that it outlives the shell and keeps the lock. The number in the file {@code mark} identifies
-   * the server's processes.
+   * that it outlives the shell and keeps the lock. The file {@code mark} gets a unique number, with
+   * which the server's processes are tagged.
    */
   private String setupScript(boolean keepsData) {
     return """
@@ -65,13 +65,13 @@ final class HostLease {
     wait
     """
         .formatted(
-            folder,
-            ShellText.quote(BundledText.read(HostLease.class, "node.sh")),
-            ShellText.quote(HostNetwork.removalScript()),
-            keepsData ? "same-run" : "new-run",
-            pidFileName,
-            HEARTBEAT_TIMEOUT.toSeconds(),
-            UniqueNumber.next());
+            folder, // %1
+            ShellText.quote(BundledText.read(HostLease.class, "node.sh")), // %2
+            ShellText.quote(HostNetwork.removalScript()), // %3
+            keepsData ? "same-run" : "new-run", // %4
+            pidFileName, // %5
+            HEARTBEAT_TIMEOUT.toSeconds(), // %6
+            UniqueNumber.next()); // %7
   }
 
   private void sendHeartbeats() {
@@ -83,7 +83,8 @@ final class HostLease {
 
   /**
    * Wraps a script so that it cannot overlap with healing. The script refuses to start once healing
-   * has begun, and the guard waits for a running script.
+   * has begun, and the guard waits for a running script, which holds a shared lock on the pid file
+   * as descriptor 9.
    */
   String whileLeased(String script) {
     return """
@@ -113,6 +114,7 @@ final class HostLease {
     return firstLeftover(answer).map(line -> "it is not healed: " + line);
   }
 
+  /** The first line of the host's output that reports something not cleaned up. */
   private static Optional<String> firstLeftover(InteractiveProcess.Answer answer) {
     return answer
         .priorOutput()

@@ -18,7 +18,8 @@ import minos.time.WallClock;
 /**
  * A host on which Minos runs scripts through a {@link RemoteAccess} while holding a {@link
  * HostLease}; when that lease ends or expires, the host heals its own faults. The host needs bash
- * 5, coreutils and util-linux.
+ * 5, coreutils and util-linux. Failures are thrown as {@link FaultNotInjected}, even if no fault is
+ * involved.
  */
 public final class RemoteHost implements Host {
   /** Precedes all scripts; the PATH of a login often lacks the folders with iptables and tc. */
@@ -176,7 +177,7 @@ public final class RemoteHost implements Host {
     return result.output();
   }
 
-  /** Calls a function of {@code node.sh}. */
+  /** Calls a function of {@code node.sh}, the helper script that the lease installs on the host. */
   public String runNodeFunction(String call) throws FaultNotInjected {
     return runOrFail(nodeFunctionCommand(call));
   }
@@ -186,7 +187,7 @@ public final class RemoteHost implements Host {
     return "exec bash " + folder + "/node " + call;
   }
 
-  /** See {@link HostLease#whileLeased}. */
+  /** Wraps a script so that it cannot overlap with the healing at the end of the lease. */
   String whileLeased(String script) throws FaultNotInjected {
     return connection().lease.whileLeased(script);
   }
@@ -249,6 +250,7 @@ public final class RemoteHost implements Host {
 
   /** Whether an address or host name refers to this host. Names are resolved on the host. */
   public boolean hasAddress(String address) {
+    // Resolve the name to its first address, and test whether the route to it is local.
     return succeeds(
         "ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"
             .formatted(ShellText.quote(address)));
@@ -271,6 +273,7 @@ public final class RemoteHost implements Host {
     long offset = 0;
     for (int reading = 0; reading < CLOCK_READINGS; reading++) {
       long before = WallClock.now().toEpochMilli();
+      // Without its decimal separator, EPOCHREALTIME counts microseconds.
       long remoteMillis = Long.parseLong(runOrFail("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
       long roundTripMillis = WallClock.now().toEpochMilli() - before;
       if (roundTripMillis < minRoundTrip) {

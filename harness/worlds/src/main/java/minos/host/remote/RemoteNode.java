@@ -11,7 +11,7 @@ import minos.host.HostNode;
 
 /**
  * A node on a {@link RemoteHost}. Minos starts its server from a {@link ServerLaunch}. A node
- * without one is <em>attached</em>: somebody else manages its server.
+ * without a launch is <em>attached</em>: somebody else manages its server.
  */
 public class RemoteNode extends HostNode {
   private final RemoteHost remoteHost;
@@ -51,7 +51,7 @@ public class RemoteNode extends HostNode {
     return remoteHost;
   }
 
-  /** See {@link RemoteHost#connect}. */
+  /** Acquires the host's lease, and starts to follow the server's output. */
   public void connect(RemoteHost.Addresses addresses) throws FaultNotInjected {
     remoteHost.connect(addresses);
     output.follow();
@@ -131,7 +131,7 @@ public class RemoteNode extends HostNode {
     }
   }
 
-  /** See {@link RemoteHost#release}. */
+  /** Ends the host's lease, which heals it; returns a message if faults may remain. */
   public Optional<String> release() {
     Optional<String> leftovers = remoteHost.release();
     try {

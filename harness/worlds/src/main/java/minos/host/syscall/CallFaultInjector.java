@@ -22,14 +22,17 @@ public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * How long an armed fault, which stays set while later faults proceed, waits for its call. Must
-   * be shorter than the timeout for injecting a fault.
+   * How long an armed fault waits for its system call. "Armed" means that later faults proceed
+   * meanwhile. This must be shorter than the timeout for injecting a fault.
    */
   private static final Duration ARMED_TIMEOUT = Duration.ofSeconds(40);
 
   private static final Duration CANCEL_POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** A fault after a call waits at most this long for the thread to block at its next call. */
+  /**
+   * A fault that is to strike after a system call lets that call run, and waits at most this long
+   * for the thread to block at its next one.
+   */
   private static final Duration NEXT_CALL_TIMEOUT = Duration.ofMillis(20);
 
   private final Node node;
@@ -64,6 +67,7 @@ public final class CallFaultInjector implements SystemCalls {
     // Start asynchronously: start() blocks while the trap holds a server thread.
     serverStart =
         CompletableFuture.runAsync(() -> startIf(needsRestart), Thread::startVirtualThread);
+    // The timeout begins only once the server has started, unless the trap triggers earlier.
     Object unused = CompletableFuture.anyOf(serverStart, trap.triggered).join();
     Duration timeout = target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT;
     long deadlineNanos = RealTime.systemNanos() + timeout.toNanos();
@@ -83,7 +87,7 @@ public final class CallFaultInjector implements SystemCalls {
     CallTrap trap = holdingTrap.orElseThrow();
     CallPoint point = trap.triggered.join().point();
     switch (point.action()) {
-      case GO_ON ->
+      case GO_ON -> // a stall: the call proceeds after a delay
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
       case FAIL -> {

@@ -101,7 +101,7 @@ public final class SupervisedServer implements Saboteur {
     }
   }
 
-  /** See {@link Node#diskUse()}. */
+  /** How much the server has written and, if it is down after a power loss, what it lost. */
   public DiskUse diskUse() throws FaultNotInjected {
     if (!node.state().isGone() || lastPowerLoss.isEmpty()) {
       return new DiskUse(
@@ -135,6 +135,7 @@ public final class SupervisedServer implements Saboteur {
     }
   }
 
+  /** Executes a disk fault command, and returns the state of the faults afterwards. */
   @Override
   public Report obey(String command) throws FaultNotInjected {
     switch (command) {
@@ -162,6 +163,7 @@ public final class SupervisedServer implements Saboteur {
     return supervisor.report();
   }
 
+  /** True: faults can be set even while the server is down. */
   @Override
   public boolean hearsWhileGone() {
     return true;

@@ -36,7 +36,7 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
       text.line("  role-%d:\n    count: %d".formatted(roleNumber, serverIndexes.size()));
       writeCommand(
           text,
-          "    ",
+          /* indent= */ "    ",
           serverIndexes.stream().map(i -> commands.get(Math.min(i, commands.size() - 1))).toList());
       if (roleNumber > 1) {
         text.line("    after: role-" + (roleNumber - 1));

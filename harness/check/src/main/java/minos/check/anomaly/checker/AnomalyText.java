@@ -31,13 +31,13 @@ record AnomalyText(Transactions transactions) {
               String fromName = "T" + (at + 1);
               int nextAt = (at + 1) % size;
               String toName = "T" + (nextAt + 1);
-              int next = links.get(nextAt).transaction();
+              int nextTxn = links.get(nextAt).transaction();
               return Reason.of("%s%s < %s, because %s")
                   .formatted(
                       at == size - 1 ? "but " : "",
                       fromName,
                       toName,
-                      explainLink(links.get(at), next, fromName, toName));
+                      explainLink(links.get(at), nextTxn, fromName, toName));
             })
             .toList();
     List<Reason> nameDefinitions =
@@ -49,7 +49,7 @@ record AnomalyText(Transactions transactions) {
     return Reason.of(Reason.join("; ", clauses), ". ", Reason.join(", ", nameDefinitions));
   }
 
-  /** Explains why no version order of a key is valid. Omits the final period. */
+  /** Explains why no version order of a key is valid. Ends without a full stop. */
   Reason explain(OrderSearch.Contradiction contradiction) {
     OrderSearch.OrderConflict conflict = contradiction.conflict();
     String key = String.valueOf(transactions.keyName(conflict.key()));
@@ -89,10 +89,10 @@ record AnomalyText(Transactions transactions) {
             howSeen);
   }
 
-  private Reason explainLink(Cycle.Link link, int next, String fromName, String toName) {
+  private Reason explainLink(Cycle.Link link, int nextTxn, String fromName, String toName) {
     if (link.kinds() == DependencyGraph.VISIBILITY) {
       StepColumns steps = transactions.steps();
-      int read = link.key(); // This kind of link stores a read's step number in place of a key.
+      int read = link.key(); // For this kind of link, key() holds the read's index in steps.
       return Reason.of(
               "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key")
           .formatted(
@@ -102,22 +102,22 @@ record AnomalyText(Transactions transactions) {
               format(transactions.values().get(steps.value(read))),
               toName);
     }
-    return Reason.of(explainDependency(link, next, fromName, toName));
+    return Reason.of(explainDependency(link, nextTxn, fromName, toName));
   }
 
-  private String explainDependency(Cycle.Link link, int next, String fromName, String toName) {
+  private String explainDependency(Cycle.Link link, int nextTxn, String fromName, String toName) {
     boolean isFromRealTime = hasKind(link, DependencyGraph.REALTIME);
     if (!hasKind(link, DependencyGraph.DATA)) {
       return isFromRealTime
           ? "%s had completed before %s began".formatted(fromName, toName)
           : "%s was before %s in process %d"
-              .formatted(fromName, toName, transactions.get(next).process());
+              .formatted(fromName, toName, transactions.get(nextTxn).process());
     }
     TransactionKeyEffect first = transactions.effect(link.transaction(), link.key());
-    TransactionKeyEffect second = transactions.effect(next, link.key());
+    TransactionKeyEffect second = transactions.effect(nextTxn, link.key());
     String key = String.valueOf(transactions.keyName(link.key()));
     if (hasKind(link, DependencyGraph.WR) && !hasKind(link, DependencyGraph.WW)) {
-      return explainWr(link, next, fromName, toName);
+      return explainWr(link, nextTxn, fromName, toName);
     }
     return hasKind(link, DependencyGraph.RW)
         ? explainRw(key, first, second, fromName, toName)

@@ -45,7 +45,10 @@ final class RangeEdgeBuilder {
     }
   }
 
-  /** Climbs from the leaves, and links each node at the range's ends whose sibling is outside. */
+  /**
+   * Covers [fromIndex, toIndex) with subtrees, level by level from the leaves. A node at either end
+   * of the range gets its own edge if its sibling is outside the range.
+   */
   private void addEdgesToRange(
       int source, int fromIndex, int toIndex, int dependencyKinds, int key) {
     int low = fromIndex + targets.length;

@@ -165,6 +165,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
           firstInvokedAfter(invocations, completedAt),
           DependencyGraph.WW | DependencyGraph.REALTIME,
           keyId);
+      // The version exists once its writer or any reader has completed; later writers follow it.
       int visibleSince = completedAt;
       for (int reader : version.readers) {
         visibleSince = Math.min(visibleSince, transactions.get(reader).completedAt());
@@ -188,7 +189,8 @@ final class RegisterDependencyFinder extends DependencyFinder {
    * wrote.
    */
   private void orderByProcess(int keyId, KeyVersions versions) {
-    // The version that each transaction wrote or else read, identified by its writer.
+    // For each transaction, the version that it wrote or, if it wrote none, the one that it read.
+    // A version is identified by its writer.
     Map<Integer, Integer> versionWriterByTransaction = new TreeMap<>();
     versions.byWriter.forEach((writer, version) -> {
       versionWriterByTransaction.put(writer, writer);

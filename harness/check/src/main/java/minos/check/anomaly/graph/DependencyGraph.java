@@ -23,9 +23,9 @@ public final class DependencyGraph {
   public static final int DATA = WW | WR | RW;
 
   /**
-   * T1 and T2 wrote the same key, and a reader that saw T1 returned T2's value. The edge from T1 to
-   * T2 is labeled with the index of that read's micro-op instead of a key. Not a mask: this exact
-   * combination is an edge kind of its own.
+   * T1 and T2 wrote the same key, and a reader that saw T1 returned T2's value, so T1 precedes T2.
+   * The key field of this edge holds the index of that read among all micro-ops. Not a mask: this
+   * exact combination is an edge kind of its own.
    */
   public static final int VISIBILITY = WW | RW;
 

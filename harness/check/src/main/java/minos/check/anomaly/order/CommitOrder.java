@@ -58,14 +58,18 @@ public record CommitOrder(
       List<UnorderedWrites> writesByKey,
       int maxBacktracks,
       BooleanSupplier isTimedOut) {
-    int[] priorities =
+    int[] priorityByCompletion =
         transactions.all().stream().mapToInt(RecordedTransaction::completedAt).toArray();
     return writesByKey.isEmpty()
-        ? fromStates(view, new InitialTopologicalOrder(view, priorities).sortStates())
-        : new OrderSearch(view, priorities, writesByKey, maxBacktracks, isTimedOut).search();
+        ? fromStates(view, new InitialTopologicalOrder(view, priorityByCompletion).sortStates())
+        : new OrderSearch(view, priorityByCompletion, writesByKey, maxBacktracks, isTimedOut)
+            .search();
   }
 
-  /** Converts a topological order of the graph, dropping its auxiliary nodes. */
+  /**
+   * Converts a topological order of the view's vertices (states), keeping only those that belong to
+   * transactions.
+   */
   static CommitOrder fromStates(FilteredDependencyGraph view, int[] states) {
     int[] events =
         Arrays.stream(states)
@@ -89,9 +93,10 @@ public record CommitOrder(
   }
 
   /**
-   * Searches for an order that satisfies a stronger level than required. That is far easier for
-   * ordinary databases, since real time leaves few version orders. Tries real-time order for all
-   * transactions first, then for writes only, which suits stores with stale replicas.
+   * Searches for an order that satisfies a stronger level than required, and so the required one,
+   * too. For ordinary databases this search is far easier, since real time leaves few version
+   * orders. Tries real-time order for all transactions first, then for writes only, which suits
+   * stores with stale replicas.
    */
   public static Optional<int[]> searchStronger(
       Transactions transactions,

@@ -96,7 +96,7 @@ final class CommittedLists {
   private boolean hasExpectedElements(int listId, int start, int prefixLength, int[] suffix) {
     int restId = listId;
     int remaining = lengths[listId];
-    // Compare from the end. Values stores a list of two elements as a pair, so stop there.
+    // Compare from the end. Stop at two elements, which the class Values stores as a pair.
     for (; remaining > 2; remaining--) {
       if (remaining <= prefixLength && prefixIds[start + remaining - 1] != 0) {
         return prefixIds[start + remaining - 1] == restId;

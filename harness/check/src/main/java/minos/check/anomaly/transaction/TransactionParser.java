@@ -21,7 +21,7 @@ public final class TransactionParser {
   private final StepColumns steps;
   private final DenseNumbering keys = new DenseNumbering();
 
-  /** The value ids of the step names; {@link Values#NONE} for an unused name. */
+  /** The value ids of the step names; {@link Values#NONE} for a name that the history lacks. */
   private final int[] readNameIds;
 
   private final int[] writeNameIds;
@@ -96,6 +96,7 @@ public final class TransactionParser {
     if (!committed && isPair && isRead(values.first(step))) {
       return; // some tools record a read's invocation as ["r", key]
     }
+    // A step is [name, key, value]; any other shape makes the key NONE.
     int nameAndKey = values.isList(step) ? values.withoutLast(step) : Values.NONE;
     int key = nameAndKey == Values.NONE ? Values.NONE : values.second(nameAndKey);
     if (key == Values.NONE || key == Values.NIL) {

@@ -28,7 +28,7 @@ public final class ElementwiseSetSearch {
   private static final int ABSENT = 0;
   private static final int PRESENT = 1;
 
-  /** A call expects, and writes, one of: ANY (-1), ABSENT or PRESENT. */
+  /** A call's expected and written states are each ABSENT, PRESENT, or ANY (-1) for none. */
   private static final int KIND_RADIX = 3;
 
   /** A call's kind encodes its (expected, written) pair as a two-digit number in that radix. */
@@ -178,11 +178,11 @@ public final class ElementwiseSetSearch {
   /** Returns a linearization; empty if time or memory ran out. The calls must be linearizable. */
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> linearized = new ArrayList<>();
-    // To merge the orders, each key's high half is the first event at which a call can take
-    // effect, and its low half is the call's index in linearized.
+    // The elements' orders are merged by sorting. A sort key's high 32 bits hold the first event at
+    // which the call can take effect, and its low 32 bits the call's index in linearized.
     List<Long> sortKeys = new ArrayList<>();
     for (int element = 0; element < eventRanksByElement.length; element++) {
-      int[] members = callsByElement[element];
+      int[] callsOfElement = callsByElement[element];
       CallsByObject.SearchInput input = searchInput(element);
       Optional<int[]> order =
           LinearizationSearch.findOrder(input.calls(), input.transitions(), budget);
@@ -190,10 +190,10 @@ public final class ElementwiseSetSearch {
         return Optional.empty();
       }
       long earliestEffect = 0;
-      for (int member : order.get()) {
-        earliestEffect = Math.max(earliestEffect, calls.invoked()[members[member]]);
+      for (int localCall : order.get()) {
+        earliestEffect = Math.max(earliestEffect, calls.invoked()[callsOfElement[localCall]]);
         sortKeys.add(earliestEffect << 32 | linearized.size());
-        linearized.add(members[member]);
+        linearized.add(callsOfElement[localCall]);
       }
     }
     return Optional.of(
@@ -208,13 +208,13 @@ public final class ElementwiseSetSearch {
   }
 
   private CallsByObject.SearchInput searchInput(int element) {
-    int[] members = callsByElement[element];
-    int[] op = new int[members.length];
-    int[] kinds = new int[members.length];
-    for (int at = 0; at < members.length; at++) {
-      indexInElement[members[at]] = at;
-      op[at] = calls.op()[members[at]];
-      kinds[at] = kind[members[at]];
+    int[] callsOfElement = callsByElement[element];
+    int[] op = new int[callsOfElement.length];
+    int[] kinds = new int[callsOfElement.length];
+    for (int at = 0; at < callsOfElement.length; at++) {
+      indexInElement[callsOfElement[at]] = at;
+      op[at] = calls.op()[callsOfElement[at]];
+      kinds[at] = kind[callsOfElement[at]];
     }
     int[] events = new int[eventRanksByElement[element].length];
     for (int at = 0; at < events.length; at++) {

@@ -46,7 +46,8 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   }
 
   /**
-   * For each chain, whether it was overwritten before the given rank. Discarding an overwritten
+   * For each chain, whether it was overwritten before the given rank. Of the chains with a return
+   * before that rank, the "latest" is the one with the last invocation. Discarding an overwritten
    * chain loses no violation: a later call that reads from it would contradict the latest chain,
    * which is kept. Nor can the two chains conflict, since the latest chain's last invocation
    * follows the overwritten chain's first return.

@@ -17,11 +17,14 @@ final class FastCsvParser {
   /** Any number with this many digits fits in a long. */
   static final int DIGITS_MAX = 18;
 
-  private static final int NONE = -1;
+  private static final int NO_COLUMN = -1;
+
+  /** The result for a cell that only the slow parser can handle. */
+  private static final int NOT_PARSED = -1;
 
   private final HistoryAssembler assembler;
 
-  // The position of each standard column in a row; NONE if the file lacks the column.
+  // The position of each standard column in a row; NO_COLUMN if the file lacks the column.
   private final int indexColumn;
   private final int timeColumn;
   private final int processColumn;
@@ -56,16 +59,18 @@ final class FastCsvParser {
       return Outcome.NEEDS_SLOW_PARSER;
     }
     long index =
-        indexColumn == NONE
+        indexColumn == NO_COLUMN
             ? assembler.numbering().nextIndex()
             : parseUnsigned(row.get(indexColumn));
     long time =
-        timeColumn == NONE ? assembler.numbering().nextTime() : parseUnsigned(row.get(timeColumn));
+        timeColumn == NO_COLUMN
+            ? assembler.numbering().nextTime()
+            : parseUnsigned(row.get(timeColumn));
     long process = parseUnsigned(row.get(processColumn));
     Op.Type type = type(row.get(typeColumn).text());
     int f = valueId(row.get(fColumn));
-    int key = keyColumn == NONE ? Values.NIL : valueId(row.get(keyColumn));
-    int value = valueColumn == NONE ? Values.NIL : valueId(row.get(valueColumn));
+    int key = keyColumn == NO_COLUMN ? Values.NIL : valueId(row.get(keyColumn));
+    int value = valueColumn == NO_COLUMN ? Values.NIL : valueId(row.get(valueColumn));
     boolean hasPlainNumbers =
         index >= 0 && time >= 0 && process >= 0 && process <= Integer.MAX_VALUE;
     boolean hasPlainValues = f >= 0 && key >= 0 && value >= 0;
@@ -97,34 +102,37 @@ final class FastCsvParser {
     };
   }
 
-  /** Returns the cell's non-negative integer, or {@link #NONE}. */
+  /** Returns the cell's non-negative integer, or {@link #NOT_PARSED}. */
   private static long parseUnsigned(Cell cell) {
     String text = cell.text();
     boolean hasLeadingZero = text.length() > 1 && text.charAt(0) == '0';
     if (text.isEmpty() || text.length() > DIGITS_MAX || hasLeadingZero) {
-      return NONE;
+      return NOT_PARSED;
     }
     long number = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c < '0' || c > '9') {
-        return NONE;
+        return NOT_PARSED;
       }
       number = 10 * number + (c - '0');
     }
     return number;
   }
 
-  /** Returns the cell's value id; {@link #NONE} unless it is empty, an integer or a plain word. */
+  /**
+   * Returns the cell's value id; {@link #NOT_PARSED} unless it is empty, an integer or a plain
+   * word.
+   */
   private int valueId(Cell cell) {
     String text = cell.text();
     if (text.isEmpty()) {
-      return cell.quoted() ? NONE : Values.NIL;
+      return cell.quoted() ? NOT_PARSED : Values.NIL;
     }
     long number = parseUnsigned(cell);
     if (number >= 0) {
       return assembler.values().ofNumber(number);
     }
-    return CsvSyntax.isAmbiguous(text) ? NONE : assembler.values().of(text);
+    return CsvSyntax.isAmbiguous(text) ? NOT_PARSED : assembler.values().of(text);
   }
 }

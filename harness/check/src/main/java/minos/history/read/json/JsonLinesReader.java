@@ -121,7 +121,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     } catch (JsonProcessingException e) {
       boolean failsAtEndOfFile = isUnterminated && isErrorAtEndOfLine(e, length);
       if (failsAtEndOfFile && hasTrailingText(e, bytes[from])) {
-        // Retry without the last byte.
+        // Strip the trailing text, one byte per retry.
         parseSlowly(bytes, from, length - 1, /* isUnterminated= */ true);
       } else if (failsAtEndOfFile) {
         problems.warnTruncated(line);

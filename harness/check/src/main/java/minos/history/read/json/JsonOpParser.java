@@ -66,9 +66,9 @@ public final class JsonOpParser {
   /** Describes a JSON error, without Jackson's advice for programmers. */
   public static String describeError(JsonProcessingException e) {
     String firstLine = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
+    String advicePattern = "(: enable | \\(start marker at ).*";
     return InputLimits.exceededMessage(e)
-        .orElseGet(
-            () -> TextExcerpt.of(firstLine.replaceFirst("(: enable | \\(start marker at ).*", "")));
+        .orElseGet(() -> TextExcerpt.of(firstLine.replaceFirst(advicePattern, "")));
   }
 
   private static long columnOf(String field, byte[] bytes, int from, int length)

@@ -95,8 +95,8 @@ public final class OperationHistoryBuilder {
   }
 
   /**
-   * An operation gets another process number if its client still has one open. After this call, it
-   * keeps the original number in an extra field; see {@link RecordedProcess}.
+   * Makes renumbered operations keep their original process in an extra field. An operation is
+   * renumbered if its client still has another operation open; see {@link RecordedProcess}.
    */
   public void keepOriginalProcesses() {
     keepsOriginalProcesses = true;
