@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionOrder {
   private static final Set<String> WRITES = Set.of("write", "put");
+  private static final Set<String> ADDS = Set.of("add", "increment", "inc");
+  private static final Set<String> REMOVALS = Set.of("remove", "decrement");
 
   private final Columns history;
   private final IntPredicate isRead;
@@ -59,12 +61,12 @@ final class SessionOrder {
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
       writeSpans.putIfAbsent(new KeyAndValue(key, initialValue), Span.INITIAL);
-      if (operationName(op).equals("add")) {
+      if (ADDS.contains(operationName(op))) {
         keysWithAdds.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {
           shrinkingKeys.add(key);
         }
-      } else if (operationName(op).equals("remove")) {
+      } else if (REMOVALS.contains(operationName(op))) {
         shrinkingKeys.add(key);
       } else if (!history.isFailed(op) && setsRegister(op)) {
         registerKeys.add(key);

@@ -200,6 +200,28 @@ class StaleReadsPromiseTest {
   }
 
   @Test
+  void may_show_a_lower_count_after_a_decrement() {
+    done(0, "n1", "add", 2L);
+    done(0, "n1", "read", 2L);
+    done(0, "n1", "decrement", 1L);
+    done(0, "n1", "read", 1L);
+    finalRead(9, 1L);
+
+    assertEquals(Validity.VALID, validity("counter", /* keepsSessions= */ true));
+  }
+
+  @Test
+  void must_not_hide_an_increment_that_the_session_has_seen() {
+    done(0, "n1", "increment", 1L);
+    done(1, "n2", "read", 1L);
+    done(1, "n2", "read", 0L);
+    finalRead(9, 1L);
+
+    assertEquals(Validity.VALID, validity("counter", /* keepsSessions= */ false));
+    assertEquals(Validity.INVALID, validity("counter", /* keepsSessions= */ true));
+  }
+
+  @Test
   void must_not_take_an_element_of_a_set_back_within_a_session() {
     done(0, "n1", "add", 1L);
     done(1, "n2", "read", List.of(1L));
