@@ -125,7 +125,10 @@ public final class RequestSender implements AutoCloseable {
     if (description.mayChangeState()) {
       isComplete = serverStaysUp(answer.maybeTruncatedUri().orElseThrow());
     } else {
-      RequestResult secondRead = sendOnce(description.request(), placeholders, timeout);
+      // Follow redirects again: a redirect says nothing about the server that gave the answer.
+      ExchangeLog unusedLog = new ExchangeLog(/* lengthMax= */ 0);
+      RequestResult secondRead =
+          sendOnce(description.request(), placeholders, timeout, followsRedirect, unusedLog);
       isComplete =
           secondRead instanceof RequestResult.Answer secondAnswer
               && (!isReadWithoutOutput || description.isOkOrAbsent(secondAnswer));

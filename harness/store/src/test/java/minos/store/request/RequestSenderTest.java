@@ -80,6 +80,39 @@ class RequestSenderTest {
   }
 
   @Test
+  void has_no_answer_if_the_leader_dies_within_a_redirected_answer_without_a_length()
+      throws IOException {
+    try (ServerSocket follower = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        ServerSocket leader = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+        RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
+      String redirect = "HTTP/1.0 302 Found\r\nLocation: " + urlOf(leader) + "\r\n\r\n";
+      Reaction redirects = (client, server) -> answerAndClose(client, redirect);
+      Reaction dies =
+          (client, server) -> {
+            server.close();
+            answerAndClose(client, "HTTP/1.0 200 OK\r\n\r\n12");
+          };
+      Thread unusedFollower = Thread.startVirtualThread(() -> serve(follower, redirects));
+      Thread unusedLeader = Thread.startVirtualThread(() -> serve(leader, dies));
+      RequestDescription read =
+          new RequestDescription(
+              new RequestTemplate.Http(
+                  "GET", new TextTemplate(urlOf(follower)), Optional.empty(), Map.of()),
+              /* mayChangeState= */ false,
+              /* returnsValue= */ true,
+              List.of(),
+              List.of(),
+              List.of(),
+              Optional.empty());
+
+      assertEquals(
+          new RequestResult.NoAnswer("the response states no length, and may have been cut off"),
+          sender.sendAndCheckCompleteness(
+              read, Map.of(), Duration.ofSeconds(10), new ExchangeLog(0)));
+    }
+  }
+
+  @Test
   void has_no_answer_if_its_command_leaves_a_program_that_could_write_more() {
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       RequestResult result =
@@ -87,6 +120,16 @@ class RequestSenderTest {
               List.of("sh", "-c", "echo 1; sleep 1; sleep 20 &"), Duration.ofSeconds(15));
 
       assertInstanceOf(RequestResult.NoAnswer.class, result);
+    }
+  }
+
+  private static String urlOf(ServerSocket server) {
+    return "http://127.0.0.1:" + server.getLocalPort() + "/key";
+  }
+
+  private static void answerAndClose(Socket client, String response) throws IOException {
+    try (client) {
+      client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
     }
   }
 
