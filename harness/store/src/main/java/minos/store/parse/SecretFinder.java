@@ -61,6 +61,8 @@ final class SecretFinder {
               + "|[$>|][-{(\\w]*[})]?" // $X, ${X}, $(x), and YAML's > and |
               + "|.*\\{[a-z][\\w.|-]*(\\}.*)?"); // text with a placeholder, such as {env.X}
 
+  private static final Pattern INVALID_PERCENT_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+
   private final Set<String> secrets = new HashSet<>();
 
   private SecretFinder() {}
@@ -115,7 +117,7 @@ final class SecretFinder {
       secrets.add(literal);
       // For a cookie such as session=abcd1234, also add the value alone.
       secrets.add(literal.replaceFirst("^[A-Za-z_-]+=(?=[^=]{8})", ""));
-      boolean isValidUrlEncoding = literal.matches("([^%]|%\\p{XDigit}{2})*");
+      boolean isValidUrlEncoding = !INVALID_PERCENT_ESCAPE.matcher(literal).find();
       if (isValidUrlEncoding) {
         secrets.add(URLDecoder.decode(literal, StandardCharsets.UTF_8));
       }

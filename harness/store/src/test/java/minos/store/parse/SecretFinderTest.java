@@ -95,6 +95,15 @@ class SecretFinderTest {
   }
 
   @Test
+  void may_be_long_tokens() throws MalformedYamlException {
+    String token = "eyJhbGciOi".repeat(1_000);
+
+    assertEquals(
+        "got ***",
+        described("environment: {TOKEN: " + token + "}").source().secrets().mask("got " + token));
+  }
+
+  @Test
   void must_be_set_in_the_environment() {
     assertEquals(
         "store.yaml:5: 'arguments' needs the environment variable MINOS_UNSET; set it",
