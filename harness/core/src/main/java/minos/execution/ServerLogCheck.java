@@ -133,7 +133,7 @@ final class ServerLogCheck {
     if (previous == null || previous.index() <= index.get()) {
       return Optional.empty();
     }
-    if (maySelfRestart || faultMayHaveRestarted(node, previous.line().nanos(), line.nanos())) {
+    if (maySelfRestart || faultMayHaveRestarted(node, previous.line(), line)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -148,24 +148,29 @@ final class ServerLogCheck {
   }
 
   /** Whether a fault may have restarted the server between two lines. */
-  private boolean faultMayHaveRestarted(String node, long fromNanos, long toNanos) {
+  private boolean faultMayHaveRestarted(String node, NodeLogs.Line earlier, NodeLogs.Line later) {
     return faults.stream()
         .filter(fault -> !fault.fault().family().has(FamilyTrait.KEEPS_PROCESSES))
         .filter(fault -> fault.nodes().isEmpty() || fault.nodes().contains(node))
         .anyMatch(fault -> {
           Long healedNanos = fault.healedNanos();
-          return fault.requestedNanos() <= toNanos + TIME_TOLERANCE_NANOS
-              && (healedNanos == null || healedNanos >= fromNanos - TIME_TOLERANCE_NANOS);
+          boolean mayHaveBegun =
+              !hasTime(later) || fault.requestedNanos() <= later.nanos() + TIME_TOLERANCE_NANOS;
+          return mayHaveBegun
+              && (healedNanos == null || healedNanos >= earlier.nanos() - TIME_TOLERANCE_NANOS);
         });
+  }
+
+  /** A line without a known time has a sentinel that lies far before the run. */
+  private static boolean hasTime(NodeLogs.Line line) {
+    return line.nanos() > -Duration.ofDays(1).toNanos();
   }
 
   static String quoteLine(NodeLogs.Line line) {
     String text = line.text().strip();
-    // A line without a known time has a sentinel that lies far before the run.
-    boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
     String excerpt =
         text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "…" : text;
     return "%s logged \"%s\"".formatted(line.node(), excerpt)
-        + (hasTime ? String.format(Locale.ROOT, " at %.3f s", line.nanos() / 1e9) : "");
+        + (hasTime(line) ? String.format(Locale.ROOT, " at %.3f s", line.nanos() / 1e9) : "");
   }
 }

@@ -140,6 +140,22 @@ class ServerLogCheckTest {
   }
 
   @Test
+  void may_have_a_restart_between_any_two_lines_without_times() {
+    long unknownTime = Long.MIN_VALUE / 2;
+    List<NodeLogs.Line> log =
+        List.of(
+            new NodeLogs.Line(unknownTime, "n1", "committed 9"),
+            new NodeLogs.Line(unknownTime, "n1", "committed 0"));
+
+    assertEquals(
+        Validity.VALID,
+        new ServerLogCheck(TEXT, List.of(hit("kill-one", "n1")), false)
+            .check(List.of(log))
+            .validity());
+    assertEquals(Validity.INVALID, check(TEXT, log).validity());
+  }
+
+  @Test
   void prove_nothing_if_no_line_matches() {
     Verdict verdict = check(TEXT, log("n1", "listening on port 7000"));
 
