@@ -84,6 +84,7 @@ public final class MessageLog implements AutoCloseable {
   }
 
   private void write() {
+    boolean hasTakenAllLines = false;
     try (JsonGenerator out = JSON.createGenerator(Files.newOutputStream(folder.resolve(FILE)))) {
       out.setRootValueSeparator(new SerializedString(""));
       for (Optional<Line> next = pendingLines.take();
@@ -95,9 +96,12 @@ public final class MessageLog implements AutoCloseable {
           Polling.pause(BATCH_INTERVAL);
         }
       }
+      hasTakenAllLines = true;
     } catch (IOException e) {
       failure = e;
-      discardRemainingLines();
+      if (!hasTakenAllLines) {
+        discardRemainingLines();
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
