@@ -129,6 +129,15 @@ class SubscriptionSenderTest {
   }
 
   @Test
+  void gives_a_subscriber_time_to_read_that_its_entry_is_gone() {
+    nowSeconds = 1000;
+    assertTrue(feed.subscribe(5));
+    server.tell(new InboundHandler.WatchUpdate.Compacted(90));
+
+    assertTrue(feed.checkProgress());
+  }
+
+  @Test
   void refuses_a_second_subscription_and_one_that_begins_nowhere() {
     assertFalse(feed.subscribe(0));
     assertTrue(feed.subscribe(1));

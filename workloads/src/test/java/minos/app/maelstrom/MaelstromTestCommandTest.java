@@ -107,7 +107,7 @@ class MaelstromTestCommandTest {
         "--bin pom.xml                       | --bin pom.xml: the file is not executable; run:"
             + " chmod",
         "--bin /bin/cat --rate 0             | --rate 0.0: must be greater than 0",
-        "--bin /bin/cat --time-limit 0       | --time-limit: must be greater than 0",
+        "--bin /bin/cat --time-limit 0       | --time-limit: must be at least 1 ms",
         "--bin /bin/cat --concurrency n      | --concurrency n: must be a number of clients such"
             + " as",
         "--bin /bin/cat \u2013-nemesis partition | begins with a dash instead of hyphens, as copied"
