@@ -135,7 +135,7 @@ public interface InstalledExtensions {
   /**
    * Rejects flaws (bugs to plant) that the system does not have; the message lists the known flaws.
    */
-  static void requireFlaws(List<String> flaws, SystemUnderTest system) throws BadArguments {
+  static void requireKnownFlaws(List<String> flaws, SystemUnderTest system) throws BadArguments {
     for (String flaw : flaws) {
       BadArguments.unless(
           system.flaws().containsKey(flaw),

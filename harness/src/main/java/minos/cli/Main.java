@@ -132,7 +132,8 @@ public final class Main {
     }
     Optional<CheckCommand> check =
         args.length > 1 && args[0].equals("check")
-            ? CheckCommand.withoutParser(console, extensions, List.of(args).subList(1, args.length))
+            ? CheckCommand.tryParseWithoutPicocli(
+                console, extensions, List.of(args).subList(1, args.length))
             : Optional.empty();
     if (check.isPresent()) {
       try {

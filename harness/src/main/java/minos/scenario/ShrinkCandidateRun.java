@@ -133,7 +133,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    */
   private boolean matchesTarget(Finding finding) {
     boolean repeatsOperations =
-        schedule.generatedLoad().isEmpty() && context.targetFinding().check() == RunCheck.HISTORY;
+        schedule.generatedLoadDuration().isEmpty()
+            && context.targetFinding().check() == RunCheck.HISTORY;
     boolean isSameClassEnough = repeatsOperations || context.matchesBySymptomClass();
     return context.targetFinding().isSameBugAs(finding)
         || (isSameClassEnough

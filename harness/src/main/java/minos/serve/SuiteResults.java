@@ -50,9 +50,9 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
    * @param folder the folder of the worst case's last run, relative to the results folder; empty if
    *     there is none
    * @param casesRun the number of cases that ran
-   * @param cases the total number of cases
+   * @param caseCount the total number of cases
    */
-  record GroupResult(CaseStatus status, String reason, String folder, int casesRun, int cases) {
+  record GroupResult(CaseStatus status, String reason, String folder, int casesRun, int caseCount) {
     private static final List<CaseStatus> WORST_FIRST =
         List.of(
             CaseStatus.VIOLATION,
@@ -71,14 +71,18 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
               .reduce("", (earlier, later) -> later);
       int casesRun = report.status() == CaseStatus.NOT_RUN ? 0 : 1;
       return new GroupResult(
-          report.status(), report.reason(), lastFolder, casesRun, /* cases= */ 1);
+          report.status(), report.reason(), lastFolder, casesRun, /* caseCount= */ 1);
     }
 
     private GroupResult merge(GroupResult other) {
       boolean isAtLeastAsBad = WORST_FIRST.indexOf(status) <= WORST_FIRST.indexOf(other.status);
       GroupResult worse = isAtLeastAsBad ? this : other;
       return new GroupResult(
-          worse.status, worse.reason, worse.folder, casesRun + other.casesRun, cases + other.cases);
+          worse.status,
+          worse.reason,
+          worse.folder,
+          casesRun + other.casesRun,
+          caseCount + other.caseCount);
     }
   }
 

@@ -128,8 +128,9 @@ final class SuitesPage {
   private static void writeCell(MarkupWriter markup, SuiteResults.@Nullable GroupResult cell) {
     markup.open("td");
     if (cell != null) {
-      boolean ranPartly = cell.casesRun() > 0 && cell.casesRun() < cell.cases();
-      String countSuffix = ranPartly ? " %,d of %,d".formatted(cell.casesRun(), cell.cases()) : "";
+      boolean ranPartly = cell.casesRun() > 0 && cell.casesRun() < cell.caseCount();
+      String countSuffix =
+          ranPartly ? " %,d of %,d".formatted(cell.casesRun(), cell.caseCount()) : "";
       String symbol = symbol(cell.status()) + countSuffix;
       String tooltip =
           cell.status().label()

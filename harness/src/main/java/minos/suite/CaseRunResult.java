@@ -19,7 +19,7 @@ import minos.untested.NotTested;
  * @param command the command that repeats the run, if recorded
  * @param folder the run's folder, if any, relative to the results folder
  * @param finding the violation or other store failure, if any
- * @param secondOpinion Knossos's result: {@code agrees}, {@code differs} or {@code undecided};
+ * @param knossosOpinion Knossos's result: {@code agrees}, {@code differs} or {@code undecided};
  *     empty if it did not run
  * @param notTested what the run did not test, the most important first
  */
@@ -29,7 +29,7 @@ public record CaseRunResult(
     Optional<String> command,
     Optional<String> folder,
     Optional<Finding> finding,
-    Optional<String> secondOpinion,
+    Optional<String> knossosOpinion,
     Times times,
     Metrics metrics,
     List<NotTested> notTested) {
@@ -161,7 +161,7 @@ public record CaseRunResult(
         /* command= */ Optional.empty(),
         /* folder= */ Optional.empty(),
         /* finding= */ Optional.empty(),
-        /* secondOpinion= */ Optional.empty(),
+        /* knossosOpinion= */ Optional.empty(),
         new Times(ended, wallTime, /* checkTime= */ Duration.ZERO),
         Metrics.NONE,
         /* notTested= */ List.of());
@@ -183,7 +183,7 @@ public record CaseRunResult(
         command,
         folder,
         Optional.of(newFinding),
-        secondOpinion,
+        knossosOpinion,
         times,
         metrics,
         notTested);
@@ -196,7 +196,7 @@ public record CaseRunResult(
         Optional.of(newCommand),
         folder,
         finding,
-        secondOpinion,
+        knossosOpinion,
         times,
         metrics,
         notTested);

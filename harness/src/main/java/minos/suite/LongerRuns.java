@@ -27,7 +27,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   private static final int CASES_PER_RUN_MAX = 4;
 
   /** How many other cases the run of this case should replace. */
-  public int casesToReplace(SuiteCase testCase) {
+  public int countOfCasesToReplace(SuiteCase testCase) {
     Duration overhead = forecast.minOverhead(testCase);
     if (!canExtend(testCase) || overhead.compareTo(OVERHEAD_MIN) < 0) {
       return 0;

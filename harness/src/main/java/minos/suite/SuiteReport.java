@@ -113,7 +113,7 @@ public record SuiteReport(
   }
 
   /** A copy for resuming the suite, with another budget if one is given. */
-  public SuiteReport withBudget(Optional<Duration> newBudget) {
+  public SuiteReport resumedWithBudget(Optional<Duration> newBudget) {
     return new SuiteReport(
         request.withBudget(newBudget),
         started,

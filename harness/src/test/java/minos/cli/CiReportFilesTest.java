@@ -58,7 +58,7 @@ class CiReportFilesTest {
   @Test
   void is_an_error_while_it_is_at_work_in_case_it_is_killed() throws Exception {
     CommandLine.populateCommand(new CiReportOptions(), "--junit-xml", xml.toString())
-        .replaceOldReports();
+        .invalidateOldReports();
 
     assertTrue(Files.readString(xml).contains("Minos was stopped before it reached a verdict"));
   }

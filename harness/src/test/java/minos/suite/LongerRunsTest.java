@@ -22,7 +22,7 @@ class LongerRunsTest {
     forecast.recordDuration(CASE, Duration.ofSeconds(tookSeconds));
 
     int replaced =
-        new LongerRuns(new RequiredCases(mustRun, List.of()), forecast).casesToReplace(CASE);
+        new LongerRuns(new RequiredCases(mustRun, List.of()), forecast).countOfCasesToReplace(CASE);
 
     assertEquals(time, LongerRuns.extended(CASE, replaced).option(SuiteCase.TIME));
   }

@@ -115,7 +115,7 @@ class SuiteGapsTest {
         run.command(),
         run.folder(),
         run.finding(),
-        run.secondOpinion(),
+        run.knossosOpinion(),
         run.times(),
         metrics,
         gaps);

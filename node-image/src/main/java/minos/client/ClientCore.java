@@ -319,7 +319,7 @@ public final class ClientCore {
   private void finish(PendingCall pending, CallOutcome outcome) {
     boolean wasPending = userCalls.remove(pending.callNumber(), pending);
     Assertion.that(wasPending, "a call must end only once");
-    pending.releaseSequence();
+    pending.releaseSequenceNumber();
     unfinished.forgetTimedOutAttempts(pending);
     if (userCalls.isEmpty()) {
       // Stop opening a session; if it opens anyway, that is harmless.

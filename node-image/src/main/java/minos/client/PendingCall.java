@@ -74,12 +74,12 @@ final class PendingCall {
    */
   void leaveSession() {
     Assertion.that(!inDoubt, "a change that may have taken effect must stay in its session");
-    releaseSequence();
+    releaseSequenceNumber();
     session = Optional.empty();
   }
 
   /** Releases the sequence number, because no further attempt will use it. */
-  void releaseSequence() {
+  void releaseSequenceNumber() {
     session.ifPresent(current -> current.release(sequence));
   }
 

@@ -121,7 +121,7 @@ public final class CommitChecker {
   }
 
   /** The number of leaders' snapshots that servers have installed. */
-  public long installedSnapshots() {
+  public long installedSnapshotCount() {
     return installedSnapshotCount;
   }
 

@@ -24,7 +24,7 @@ final class ClientSessions {
   static final int SESSIONS_MAX = 10_000;
 
   /** How many replies a session keeps, to answer retried commands without executing them again. */
-  static final int REPLIES_MAX = 1_000;
+  static final int REPLIES_PER_SESSION_MAX = 1_000;
 
   static final long EXPIRY_NANOS = 60_000_000_000L;
 

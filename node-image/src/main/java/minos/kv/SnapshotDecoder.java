@@ -19,7 +19,7 @@ public final class SnapshotDecoder {
 
   private final RaftRules rules;
   private final ClientSessions sessions =
-      new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_MAX);
+      new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_PER_SESSION_MAX);
   private final NavigableMap<String, StoredObject> objects = new TreeMap<>();
   private byte[] pendingBytes = new byte[0];
   private @Nullable StoredObject currentObject;

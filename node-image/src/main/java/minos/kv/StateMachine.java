@@ -20,7 +20,9 @@ public final class StateMachine {
   private Optional<SnapshotEncoder> activeSnapshot = Optional.empty();
 
   public StateMachine(RaftRules rules) {
-    this(rules, new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_MAX));
+    this(
+        rules,
+        new ClientSessions(ClientSessions.SESSIONS_MAX, ClientSessions.REPLIES_PER_SESSION_MAX));
   }
 
   StateMachine(RaftRules rules, ClientSessions sessions) {

@@ -155,7 +155,7 @@ final class ReplicaLoop {
   }
 
   /** The number of waiting tasks. */
-  int waitingTasks() {
+  int waitingTaskCount() {
     return inbox.size();
   }
 

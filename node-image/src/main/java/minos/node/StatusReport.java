@@ -132,7 +132,7 @@ record StatusReport(
                 "questions",
                 "Client requests without a response yet.",
                 replica.pendingRequestCount())
-            .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waitingTasks())
+            .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waitingTaskCount())
             .gauge("loop_bytes", "Memory used by these tasks.", loop.waitingBytes())
             .gauge(
                 "disk_bytes",

@@ -35,7 +35,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
       reply(leader, request, /* matched= */ false, log.lastIndex());
       return REJECTED;
     }
-    if (previous.index() < log.base().index()) {
+    if (previous.index() < log.lastCompacted().index()) {
       return onCompactedPrevious(leader, request);
     }
     long localTerm = log.idAt(previous.index()).term();
@@ -57,7 +57,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
    * committed, so every leader has it.
    */
   private long onCompactedPrevious(NodeId leader, Message.AppendRequest request) {
-    long lastCompactedIndex = server.log().base().index();
+    long lastCompactedIndex = server.log().lastCompacted().index();
     long lastNewIndex = request.previous().index() + request.entries().size();
     storeEntries(
         request.entries().stream().filter(entry -> entry.index() > lastCompactedIndex).toList());

@@ -15,7 +15,7 @@ final class Log {
   private final List<Entry> entries = new ArrayList<>();
 
   /** The entry before the first of {@link #entries}; a snapshot has replaced it. */
-  private EntryId base;
+  private EntryId lastCompacted;
 
   /**
    * Creates the log from the recovered state.
@@ -32,15 +32,15 @@ final class Log {
         firstIndex,
         lastIncluded.index());
     if (firstIndex == 1) {
-      base = EntryId.NONE;
+      lastCompacted = EntryId.NONE;
       recovered.forEach(this::append);
     } else if (firstIndex > lastIncluded.index()) {
-      base = lastIncluded;
+      lastCompacted = lastIncluded;
       recovered.forEach(this::append);
     } else {
       // The log overlaps the snapshot. The term of the entry before the first is unknown, so the
       // first entry becomes the base.
-      base = recovered.getFirst().id();
+      lastCompacted = recovered.getFirst().id();
       recovered.stream().skip(1).forEach(this::append);
     }
     Assertion.that(
@@ -53,12 +53,12 @@ final class Log {
   }
 
   /** The last entry that a snapshot has replaced; {@link EntryId#NONE} without a snapshot. */
-  EntryId base() {
-    return base;
+  EntryId lastCompacted() {
+    return lastCompacted;
   }
 
   long lastIndex() {
-    return base.index() + entries.size();
+    return lastCompacted.index() + entries.size();
   }
 
   EntryId last() {
@@ -67,22 +67,24 @@ final class Log {
 
   /** The id of the entry at this index, which may be the base index. */
   EntryId idAt(long index) {
-    return index == base.index() ? base : entryAt(index).id();
+    return index == lastCompacted.index() ? lastCompacted : entryAt(index).id();
   }
 
   Entry entryAt(long index) {
-    Assertion.above(index, base.index(), "the log no longer contains this index");
+    Assertion.above(index, lastCompacted.index(), "the log no longer contains this index");
     Assertion.atMost(index, lastIndex(), "the log does not contain this index yet");
     return entries.get(listIndex(index));
   }
 
   private int listIndex(long index) {
-    return (int) (index - base.index()) - 1;
+    return (int) (index - lastCompacted.index()) - 1;
   }
 
   /** Whether this entry is in the log or is its base. */
   boolean contains(EntryId id) {
-    return id.index() >= base.index() && id.index() <= lastIndex() && idAt(id.index()).equals(id);
+    return id.index() >= lastCompacted.index()
+        && id.index() <= lastIndex()
+        && idAt(id.index()).equals(id);
   }
 
   void append(Entry entry) {
@@ -98,10 +100,10 @@ final class Log {
   /** Removes the entry at this index and all after it. */
   void truncateFrom(long index) {
     Assertion.that(
-        index > base.index(),
+        index > lastCompacted.index(),
         "only existing log entries can be truncated",
         index,
-        base.index() + 1);
+        lastCompacted.index() + 1);
     Assertion.atMost(index, lastIndex(), "only existing log entries can be truncated");
     entries.subList(listIndex(index), entries.size()).clear();
   }
@@ -110,7 +112,7 @@ final class Log {
   void compactTo(long index) {
     EntryId newBase = idAt(index);
     entries.subList(0, listIndex(index) + 1).clear();
-    base = newBase;
+    lastCompacted = newBase;
   }
 
   /**
@@ -119,11 +121,12 @@ final class Log {
    * @param keepsSuffix whether to keep the entries after the snapshot
    */
   void replaceBy(EntryId snapshot, boolean keepsSuffix) {
-    Assertion.above(snapshot.index(), base.index(), "a snapshot must not replace a newer one");
+    Assertion.above(
+        snapshot.index(), lastCompacted.index(), "a snapshot must not replace a newer one");
     int removedCount =
         keepsSuffix ? Math.min(listIndex(snapshot.index()) + 1, entries.size()) : entries.size();
     entries.subList(0, removedCount).clear();
-    base = snapshot;
+    lastCompacted = snapshot;
   }
 
   /**
@@ -133,7 +136,7 @@ final class Log {
   long compactionIndex(long snapshotIndex, long retainedBytes) {
     long upTo = snapshotIndex;
     long totalBytes = 0;
-    while (upTo > base.index()) {
+    while (upTo > lastCompacted.index()) {
       totalBytes += entryBytes(entryAt(upTo));
       if (totalBytes > retainedBytes) {
         return upTo;
@@ -175,6 +178,6 @@ final class Log {
         low = middle + 1;
       }
     }
-    return base.index() + low;
+    return lastCompacted.index() + low;
   }
 }

@@ -73,7 +73,7 @@ final class LogReplication {
 
   private boolean maySendNewEntriesTo(FollowerProgress follower) {
     return follower.maySend(server.config().batching().windowBytes())
-        && follower.nextIndex() > server.log().base().index() // not compacted yet
+        && follower.nextIndex() > server.log().lastCompacted().index() // not compacted yet
         && follower.nextIndex() <= server.log().lastIndex();
   }
 
@@ -177,7 +177,7 @@ final class LogReplication {
     Message.AppendRequest request =
         new Message.AppendRequest(
             leadership.term(),
-            server.log().idAt(Math.max(prevLogIndex, server.log().base().index())),
+            server.log().idAt(Math.max(prevLogIndex, server.log().lastCompacted().index())),
             entries,
             server.commitIndex(),
             leadership.reads().newestRound());
@@ -213,7 +213,7 @@ final class LogReplication {
       for (FollowerProgress progress : leadership.allProgress()) {
         long silentNanos = server.nowNanos() - progress.lastHeardNanos();
         if (silentNanos >= server.minElectionTimeoutNanos() && rules.retries()) {
-          progress.onUnresponsive(server.log().base().index());
+          progress.onUnresponsive(server.log().lastCompacted().index());
         }
       }
       sendHeartbeats(leadership, this::isHeartbeatDue);

@@ -29,7 +29,8 @@ final class MembershipHistory {
   /** Records an appended entry if it contains a membership. */
   void append(Entry entry) {
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-      Assertion.above(entry.index(), lastIndex(), "memberships must be recorded in log order");
+      Assertion.above(
+          entry.index(), latestMembershipIndex(), "memberships must be recorded in log order");
       memberships.add(new IndexedMembership(entry.index(), decode(entry)));
     }
   }
@@ -48,9 +49,12 @@ final class MembershipHistory {
    * paper, §6).
    */
   void truncateFrom(long index) {
-    while (lastIndex() >= index) {
+    while (latestMembershipIndex() >= index) {
       Assertion.that(
-          memberships.size() > 1, "a committed membership must not be removed", index, lastIndex());
+          memberships.size() > 1,
+          "a committed membership must not be removed",
+          index,
+          latestMembershipIndex());
       memberships.removeLast();
     }
   }
@@ -72,7 +76,7 @@ final class MembershipHistory {
   }
 
   /** The index of the latest membership. */
-  long lastIndex() {
+  long latestMembershipIndex() {
     return memberships.getLast().index();
   }
 

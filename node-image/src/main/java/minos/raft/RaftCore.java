@@ -284,7 +284,7 @@ public final class RaftCore {
 
   /** Index of the first entry in the log; last index + 1 if the log is empty. */
   public long firstIndex() {
-    return server.log().base().index() + 1;
+    return server.log().lastCompacted().index() + 1;
   }
 
   /**

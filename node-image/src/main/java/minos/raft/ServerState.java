@@ -55,7 +55,7 @@ final class ServerState {
     this.quorum = quorumOf(membership);
     this.writes = new UnsyncedWrites(log.lastIndex(), rules);
     this.commitIndex = lastIncluded.index();
-    this.lastApplied = rules.lastAppliedAtStart(lastIncluded.index(), log.base().index());
+    this.lastApplied = rules.lastAppliedAtStart(lastIncluded.index(), log.lastCompacted().index());
     this.termAndVote = rules.ballotAfterRestart(recovered.termAndVote(), log.last().term());
     this.damagedInTerm = recovered.damagedInTerm();
     this.nowNanos = nowNanos;
@@ -213,10 +213,10 @@ final class ServerState {
   /** Removes the log up to this index, which a snapshot has replaced. */
   void compactTo(long index) {
     Assertion.atMost(index, lastApplied, "only applied entries may be removed from the log");
-    if (index > log.base().index()) {
+    if (index > log.lastCompacted().index()) {
       log.compactTo(index);
       memberships.compactTo(index);
-      emit(new Effect.Compact(log.base()));
+      emit(new Effect.Compact(log.lastCompacted()));
     }
   }
 
@@ -270,7 +270,7 @@ final class ServerState {
     if (!latest.equals(membership)) {
       membership = latest;
       quorum = quorumOf(latest);
-      trackAllFollowers(/* nextIndex= */ memberships.lastIndex());
+      trackAllFollowers(/* nextIndex= */ memberships.latestMembershipIndex());
       emit(new Effect.MembershipChanged(latest));
     }
   }
@@ -294,7 +294,7 @@ final class ServerState {
   }
 
   boolean isMembershipCommitted() {
-    return memberships.lastIndex() <= commitIndex;
+    return memberships.latestMembershipIndex() <= commitIndex;
   }
 
   /** The quorum rule of the current membership. */

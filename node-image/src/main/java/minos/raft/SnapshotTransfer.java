@@ -52,7 +52,7 @@ final class SnapshotTransfer {
 
   private boolean needsSnapshot(FollowerProgress progress) {
     Log log = server.log();
-    return rules.needsSnapshot(progress.nextIndex(), log.base().index(), log.lastIndex());
+    return rules.needsSnapshot(progress.nextIndex(), log.lastCompacted().index(), log.lastIndex());
   }
 
   /**

@@ -45,7 +45,7 @@ class SimulatedDiskTest extends DiskContract {
 
   @Override
   protected Disk restarted() throws IOException {
-    disk.finishFsyncs();
+    disk.finishPendingFsync();
     disk.losePower(new SplittableRandom(1));
     disk.resetForNewProcess();
     return disk;
@@ -76,7 +76,7 @@ class SimulatedDiskTest extends DiskContract {
     disk.fsyncFolder();
     file.write(0, DATA);
     file.fsync();
-    disk.finishFsyncs();
+    disk.finishPendingFsync();
 
     disk.losePower(new SplittableRandom(seed));
 
@@ -127,14 +127,14 @@ class SimulatedDiskTest extends DiskContract {
     disk.fsyncFolder();
     file.write(0, DATA);
     file.fsync();
-    disk.finishFsyncs();
+    disk.finishPendingFsync();
     SabotagedDisk.Report ignored = disk.executeFaultCommand("fail");
     file.write(3, DATA);
 
     assertThrows(IOException.class, file::fsync);
 
     assertArrayEquals(DATA, file.read(0, (int) file.size()));
-    assertDoesNotThrow(disk::finishFsyncs);
+    assertDoesNotThrow(disk::finishPendingFsync);
   }
 
   @Test
@@ -148,7 +148,7 @@ class SimulatedDiskTest extends DiskContract {
     disk.resetForNewProcess();
     disk.beginDeferringFsyncs();
 
-    assertDoesNotThrow(disk::finishFsyncs);
+    assertDoesNotThrow(disk::finishPendingFsync);
   }
 
   /** Else it would count as durable what the operating system alone has, and vote twice. */

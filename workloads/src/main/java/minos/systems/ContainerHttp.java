@@ -20,7 +20,7 @@ public record ContainerHttp(Containers containers, int port) {
    * inside the container.
    */
   public boolean isNeeded(String node) {
-    return containers.isPartitionedFromClients(node);
+    return containers.keepsClientsFrom(node);
   }
 
   /**

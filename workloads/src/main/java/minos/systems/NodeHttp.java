@@ -39,7 +39,7 @@ record NodeHttp(
    */
   HostHttp.Response send(String node, String method, String path, String body, Duration timeout)
       throws FaultNotInjected, IOException, InterruptedException {
-    if (servers.isPartitionedFromClients(node)) {
+    if (servers.keepsClientsFrom(node)) {
       return new HostHttp(servers.host(node).orElseThrow(), port)
           .send(method, path, /* headers= */ Map.of(), body, timeout);
     }

@@ -283,7 +283,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       arguments.addAll(List.of("--disk", torn ? "torn" : "volatile"));
     }
     if (RaftKvAdapter.hasClockFaults(setup)) {
-      long toleratedDriftPercent = Math.round(RaftKvSimulation.LEASE_DRIFT * 100);
+      long toleratedDriftPercent = Math.round(RaftKvSimulation.TOLERATED_CLOCK_DRIFT * 100);
       arguments.addAll(List.of("--lease-reads", String.valueOf(toleratedDriftPercent)));
     }
     if (setup.needsAny(

@@ -18,7 +18,8 @@ import minos.run.Workload;
  * client continues as a new process, which can still release the lock.
  *
  * @param readFraction the fraction of operations that are reads
- * @param freshFraction the fraction of acquires that go to the {@linkplain #freshKey fresh lock}
+ * @param freshLockFraction the fraction of acquires that go to the {@linkplain #freshKey fresh
+ *     lock}
  * @param lockByClient the lock that each client last tried to acquire; empty after a release
  *     attempt
  */
@@ -26,7 +27,7 @@ record LockOperationGenerator(
     Seed seed,
     int keyCount,
     double readFraction,
-    double freshFraction,
+    double freshLockFraction,
     List<Optional<Long>> lockByClient)
     implements Generator {
   private static final int RANDOM_RELEASE_ONE_IN = 4;
@@ -54,15 +55,17 @@ record LockOperationGenerator(
       return new Next.Invoke(read(randomKey), withNextSeed);
     }
     if (lockByClient.get(client).isEmpty()) {
-      boolean isFresh = seed.child("fresh").uniform() < freshFraction;
+      boolean isFresh = seed.child("fresh").uniform() < freshLockFraction;
       long key = isFresh ? freshKey(context.nanos()) : randomKey;
       return new Next.Invoke(
-          change("acquire", key, "client-" + client), withClientLock(client, Optional.of(key)));
+          lockOperation("acquire", key, "client-" + client),
+          withClientLock(client, Optional.of(key)));
     }
     boolean releasesRandomKey = seed.child("any").below(RANDOM_RELEASE_ONE_IN) == 0;
     long key = releasesRandomKey ? randomKey : lockByClient.get(client).get();
     return new Next.Invoke(
-        change("release", key, "client-" + client), withClientLock(client, Optional.empty()));
+        lockOperation("release", key, "client-" + client),
+        withClientLock(client, Optional.empty()));
   }
 
   /**
@@ -78,10 +81,10 @@ record LockOperationGenerator(
     List<Optional<Long>> next = new ArrayList<>(lockByClient);
     next.set(client, lock);
     return new LockOperationGenerator(
-        seed.next(), keyCount, readFraction, freshFraction, List.copyOf(next));
+        seed.next(), keyCount, readFraction, freshLockFraction, List.copyOf(next));
   }
 
-  static Invocation change(String f, long key, String owner) {
+  static Invocation lockOperation(String f, long key, String owner) {
     return new Invocation(f, key, /* value= */ null, Map.of("object", "lock", "owner", owner));
   }
 }

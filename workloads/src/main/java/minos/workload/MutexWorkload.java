@@ -50,7 +50,7 @@ public final class MutexWorkload implements Workload {
   }
 
   private static Invocation finalAcquire(long key) {
-    return LockOperationGenerator.change("acquire", key, /* owner= */ "last");
+    return LockOperationGenerator.lockOperation("acquire", key, /* owner= */ "last");
   }
 
   /**

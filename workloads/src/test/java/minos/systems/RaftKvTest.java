@@ -66,7 +66,7 @@ class RaftKvTest {
         session.count(Op.Type.INVOKE), session.history.size() - session.count(Op.Type.INVOKE));
     Set<String> states = new TreeSet<>();
     cluster.forEachRunningProgram(
-        server -> states.add(server.status().commitIndex() + " " + server.digest()));
+        server -> states.add(server.status().commitIndex() + " " + server.stateDigest()));
     assertEquals(1, states.size(), states::toString);
     for (Node node : cluster.nodes()) {
       assertEquals(Node.State.RUNNING, node.state(), node.name());

@@ -24,7 +24,7 @@ public record Access(boolean finds, @Nullable Object found, boolean leaves, @Nul
     return new Access(/* finds= */ false, null, /* leaves= */ true, written);
   }
 
-  static Access swap(@Nullable Object expected, @Nullable Object written) {
+  static Access compareAndSet(@Nullable Object expected, @Nullable Object written) {
     return new Access(/* finds= */ true, expected, /* leaves= */ true, written);
   }
 }

@@ -17,11 +17,11 @@ public final class EtcdCalls {
    * A key that a call has read.
    *
    * @param value null if the result omits it
-   * @param revision the revision of the key's last change (etcd's mod revision)
+   * @param modRevision the revision of the key's last change (etcd's mod revision)
    * @param unchangedUntil the last revision at which the key is known to be unchanged
    */
   public record ObservedKey(
-      String key, @Nullable Object value, long revision, long unchangedUntil) {}
+      String key, @Nullable Object value, long modRevision, long unchangedUntil) {}
 
   /** The revision of the store after the call. */
   public static Optional<Long> revision(Call call) {
@@ -126,7 +126,7 @@ public final class EtcdCalls {
             reported instanceof Map<?, ?> range
                 ? observedKeys(range, revision - 1)
                 : Stream.empty())
-        .filter(observed -> observed.revision() < revision)
+        .filter(observed -> observed.modRevision() < revision)
         .toList();
   }
 

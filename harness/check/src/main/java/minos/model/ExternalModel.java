@@ -5,14 +5,15 @@ import java.util.Optional;
 
 /**
  * A model whose steps run in an external program. An unexpected line in the program's output may go
- * unnoticed until the program ends, so checkers must call {@link #failure} before giving a verdict.
+ * unnoticed until the program ends, so checkers must call {@link #whyUntrustworthy} before giving a
+ * verdict.
  */
 public interface ExternalModel<S> extends Model<S> {
   /**
    * Returns why the steps so far cannot be trusted; empty if they can. May block, so call it
    * rarely.
    */
-  Optional<String> failure();
+  Optional<String> whyUntrustworthy();
 
   /**
    * Announces the steps that the checker will request next, so that one round trip can fetch them
@@ -20,8 +21,10 @@ public interface ExternalModel<S> extends Model<S> {
    */
   void prefetch(S state, List<Call> calls);
 
-  /** The {@link #failure} of a model, if it is an external one. */
+  /** The {@link #whyUntrustworthy} of a model, if it is an external one. */
   static Optional<String> failureOf(Model<?> model) {
-    return model instanceof ExternalModel<?> external ? external.failure() : Optional.empty();
+    return model instanceof ExternalModel<?> external
+        ? external.whyUntrustworthy()
+        : Optional.empty();
   }
 }

@@ -66,14 +66,14 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private void recordObservation(EtcdCalls.ObservedKey observed) {
     NavigableMap<Long, Long> unchangedRanges =
         unchangedUntil.computeIfAbsent(observed.key(), any -> new TreeMap<>());
-    if (!unchangedRanges.containsKey(observed.revision())) {
+    if (!unchangedRanges.containsKey(observed.modRevision())) {
       observedByModRevision
-          .computeIfAbsent(observed.revision(), any -> new ArrayList<>())
+          .computeIfAbsent(observed.modRevision(), any -> new ArrayList<>())
           .add(observed);
     }
-    unchangedRanges.merge(observed.revision(), observed.unchangedUntil(), Math::max);
+    unchangedRanges.merge(observed.modRevision(), observed.unchangedUntil(), Math::max);
     if (observed.value() != null) {
-      observedPutRevisions.put(Map.entry(observed.key(), observed.value()), observed.revision());
+      observedPutRevisions.put(Map.entry(observed.key(), observed.value()), observed.modRevision());
     }
   }
 
@@ -103,7 +103,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private static boolean isPresentIn(EtcdCalls.ObservedKey observed, EtcdStore.State state) {
     EtcdStore.Entry entry = state.entries().get(observed.key());
     return entry != null
-        && entry.revision() == observed.revision()
+        && entry.revision() == observed.modRevision()
         && (observed.value() == null || entry.value().equals(observed.value()));
   }
 

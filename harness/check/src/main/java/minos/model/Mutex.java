@@ -31,8 +31,8 @@ public record Mutex() implements Model<Boolean> {
   @Override
   public Optional<Access> access(Call call) {
     return switch (call.f()) {
-      case "acquire" -> Optional.of(Access.swap(FREE, HELD));
-      case "release" -> Optional.of(Access.swap(HELD, FREE));
+      case "acquire" -> Optional.of(Access.compareAndSet(FREE, HELD));
+      case "release" -> Optional.of(Access.compareAndSet(HELD, FREE));
       default -> throw new UnknownOperationException(this, "acquire and release", call);
     };
   }

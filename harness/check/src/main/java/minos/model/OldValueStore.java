@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
  * A {@link KeyValue} whose put or append returns the old value, like {@code Map.put}. "" counts as
  * nil, since Go recorders write nil that way.
  *
- * @param returning the operation that returns the old value: write or append
+ * @param updateKind the operation that returns the old value: write or append
  * @param initialValue the value before the first write; null for nil
  */
-public record OldValueStore(OneValue.Deed returning, @Nullable Object initialValue)
+public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialValue)
     implements Model<Optional<Object>> {
   private static final KeyValue KEY_VALUE = new KeyValue();
 
   @Override
   public String name() {
-    return returning == OneValue.Deed.APPEND ? "append-returns-old" : "put-returns-old";
+    return updateKind == OneValue.Deed.APPEND ? "append-returns-old" : "put-returns-old";
   }
 
   @Override
@@ -38,7 +38,7 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object initialVal
                 .step(state, call)
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
     boolean returnsOldValue =
-        call.known() && (operationKind == OneValue.Deed.READ || operationKind == returning);
+        call.known() && (operationKind == OneValue.Deed.READ || operationKind == updateKind);
     boolean returnedWrongValue = returnsOldValue && !emptyStringAsNil(call.result()).equals(state);
     return returnedWrongValue ? Optional.empty() : nextState;
   }

@@ -110,7 +110,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
       throw new IllegalArgumentException("cas is ok, but returned false; record it as fail");
     }
     if (call.argument() instanceof List<?> pair && pair.size() == 2) {
-      return Access.swap(pair.get(0), pair.get(1));
+      return Access.compareAndSet(pair.get(0), pair.get(1));
     }
     throw new IllegalArgumentException("cas takes [old, new], not " + call.argument());
   }

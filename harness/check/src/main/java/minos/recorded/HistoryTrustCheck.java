@@ -61,7 +61,10 @@ public final class HistoryTrustCheck {
   static Verdict checkTransactionSteps(Verdict verdict, TransactionSteps steps) {
     return verdict.validity() != Validity.VALID
         ? verdict
-        : steps.firstIncomplete().map(why -> withDoubt(verdict, why)).orElse(verdict);
+        : steps
+            .describeFirstIncompleteTransaction()
+            .map(why -> withDoubt(verdict, why))
+            .orElse(verdict);
   }
 
   private static Verdict withDoubt(Verdict verdict, Reason why) {

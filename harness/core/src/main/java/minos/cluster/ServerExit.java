@@ -8,18 +8,18 @@ import java.util.OptionalLong;
  *
  * @param message a description that begins with the node name
  * @param status the exit status, such as {@code exited with code 1}
- * @param nanos the exit time, from {@link minos.time.RealTime#systemNanos}. In a run's results, it
- *     is relative to the run's start
+ * @param exitTimeNanos the exit time, from {@link minos.time.RealTime#systemNanos}. In a run's
+ *     results, it is relative to the run's start
  * @param output the server's last output
- * @param coreStack the stack in the core dump; empty if there is no dump
+ * @param coreDumpStack the stack in the core dump; empty if there is no dump
  */
 public record ServerExit(
     String node,
     String message,
     String status,
-    OptionalLong nanos,
+    OptionalLong exitTimeNanos,
     String output,
-    String coreStack) {
+    String coreDumpStack) {
   /** Shells and Java report a signal as 128 plus its number. */
   private static final Map<String, String> SIGNALS_BY_EXIT_CODE =
       Map.of(
@@ -33,9 +33,9 @@ public record ServerExit(
         node,
         message,
         /* status= */ "",
-        /* nanos= */ OptionalLong.empty(),
+        /* exitTimeNanos= */ OptionalLong.empty(),
         /* output= */ message,
-        /* coreStack= */ "");
+        /* coreDumpStack= */ "");
   }
 
   /** The exit status, or the name of the signal that ended the server. */
@@ -45,11 +45,11 @@ public record ServerExit(
   }
 
   public ServerExit withMessage(String newMessage) {
-    return new ServerExit(node, newMessage, status, nanos, output, coreStack);
+    return new ServerExit(node, newMessage, status, exitTimeNanos, output, coreDumpStack);
   }
 
   public ServerExit withCoreStack(String stack) {
-    return new ServerExit(node, message, status, nanos, output, stack);
+    return new ServerExit(node, message, status, exitTimeNanos, output, stack);
   }
 
   /** A copy whose time is relative to the given origin. */
@@ -58,8 +58,8 @@ public record ServerExit(
         node,
         message,
         status,
-        nanos.stream().map(it -> it - originNanos).findFirst(),
+        exitTimeNanos.stream().map(it -> it - originNanos).findFirst(),
         output,
-        coreStack);
+        coreDumpStack);
   }
 }

@@ -17,7 +17,7 @@ public final class UnreadableAnswerException extends IOException {
   }
 
   /** A copy of a completion with {@link #MARKER_FIELD}. */
-  public static Client.Completion mark(Client.Completion completion) {
+  public static Client.Completion markUnreadable(Client.Completion completion) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
     extra.put(MARKER_FIELD, true);
     return new Client.Completion(completion.type(), completion.value(), extra);

@@ -145,7 +145,7 @@ final class CheckPhase {
   /** Runs a simulation again with the same seed, to check that it yields the same history. */
   private Outcome checkRepeatability(Outcome outcome, History history) {
     boolean skipsRerun =
-        !request.rerunsSeed()
+        !request.checksRepeatability()
             || stopRequested
             || history.ops().isEmpty()
             || outcome.hasDoubtFrom(RunCheck.REPEATABILITY);
@@ -155,7 +155,7 @@ final class CheckPhase {
     listener.onPhase("running the seed again");
     LOG.info("running the seed again");
     return outcome.withCheckResult(
-        RunCheck.REPEATABILITY, new RepeatabilityCheck(request.run()).check(history));
+        RunCheck.REPEATABILITY, new RepeatabilityCheck(request.runnableTest()).check(history));
   }
 
   /**
@@ -164,7 +164,7 @@ final class CheckPhase {
    */
   private CheckedHistory checkHistory(RunFolder folder, Optional<LiveChecker> live)
       throws FileAccessException {
-    Checker workloadChecker = request.run().checker();
+    Checker workloadChecker = request.runnableTest().checker();
     Checker checker =
         SecondOpinionChecker.wrapIfLinearizability(workloadChecker, request.knossos());
     try {

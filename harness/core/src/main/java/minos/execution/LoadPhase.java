@@ -95,7 +95,10 @@ final class LoadPhase {
    */
   void requireFaultSupport(Map<Capability, String> missingCapabilities) throws ClusterFailed {
     if (!missingCapabilities.isEmpty()) {
-      request.test().faults().requireInjectable(request.run().faultSupport(missingCapabilities));
+      request
+          .test()
+          .faults()
+          .requireInjectable(request.runnableTest().faultSupport(missingCapabilities));
     }
   }
 
@@ -114,7 +117,7 @@ final class LoadPhase {
       return new BallastProbe.Result(knownLimits.get(), /* mayHaveBrokenStore= */ false);
     }
     BallastProbe.Result probed =
-        BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
+        BallastProbe.run(cluster, time, request.runnableTest().plan(cluster), () -> stopRequested);
     // Cache only if a write succeeded. If none did, the store may just have been slow to start.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       storeMemory.addBallastLimits(setup, probed.limits());
@@ -136,10 +139,11 @@ final class LoadPhase {
     // logs of its nodes are not read.
     RunInfo startedInfo = info;
     try {
-      FaultSupport support = request.run().faultSupport(cluster.lacks());
+      FaultSupport support = request.runnableTest().faultSupport(cluster.lacks());
       warnOfUnknownLeader(test.faults().scheduledKinds(support));
-      RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory, test);
-      NotTestedFinder notTestedFinder = new NotTestedFinder(request.run(), support, plan);
+      RunPlan plan =
+          request.runnableTest().plan(cluster).withStoreState(ballast, storeMemory, test);
+      NotTestedFinder notTestedFinder = new NotTestedFinder(request.runnableTest(), support, plan);
       NotTestedText.sentences(notTestedFinder.requiredButImpossible())
           .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));
       Runner activeRunner = createRunner(plan, cluster, time, sink, journal, liveChecker);
@@ -149,7 +153,7 @@ final class LoadPhase {
         activeRunner.stop();
       }
       listener.onPhase("running");
-      RunObservations observations = activeRunner.run(request.run(), finalCheck());
+      RunObservations observations = activeRunner.run(request.runnableTest(), finalCheck());
       RunResult result = observations.result();
       liveChecker.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
@@ -255,7 +259,7 @@ final class LoadPhase {
 
   /** Starts the live check; empty if the workload is not checked for linearizability. */
   private Optional<LiveChecker> startLiveChecker() {
-    if (!(request.run().checker() instanceof Linearizability linear)) {
+    if (!(request.runnableTest().checker() instanceof Linearizability linear)) {
       if (request.failFast()) {
         listener.onWarning(
             "--fail-fast has no effect: this workload can be checked only after the run");

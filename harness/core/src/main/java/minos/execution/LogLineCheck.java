@@ -59,7 +59,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     List<Finding> findings = findings(lines);
     return findings.isEmpty()
         ? outcome.withCheckResult(RunCheck.LOG_LINES, check(lines))
-        : outcome.withChecks(RunCheck.LOG_LINES).withFindings(findings);
+        : outcome.withPerformedChecks(RunCheck.LOG_LINES).withFindings(findings);
   }
 
   /**

@@ -179,7 +179,7 @@ public final class RunExecution {
 
   private LoadPhase.Result runLoadPhase(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
-    Time time = request.run().newEventLoop();
+    Time time = request.runnableTest().newEventLoop();
     eventLoop = Optional.of(time);
     if (aborted) {
       abortEventLoop(time);
@@ -264,7 +264,7 @@ public final class RunExecution {
     }
     SystemUnderTest.Setup setup =
         request
-            .run()
+            .runnableTest()
             .setup(runName(folder), request.keepsCluster(), request.checksInvariants())
             .leavingLogsIn(folder.nodesFolder())
             .telling(listener);

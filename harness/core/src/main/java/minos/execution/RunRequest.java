@@ -20,7 +20,7 @@ import minos.run.Workload;
  *     linearizability
  */
 public record RunRequest(
-    RunnableTest run,
+    RunnableTest runnableTest,
     Path resultsFolder,
     Limits limits,
     Set<Mode> modes,
@@ -50,11 +50,11 @@ public record RunRequest(
   }
 
   public RunRequest with(Test other) {
-    return new RunRequest(run.withTest(other), resultsFolder, limits, modes, knossos);
+    return new RunRequest(runnableTest.withTest(other), resultsFolder, limits, modes, knossos);
   }
 
   public RunRequest with(Limits other) {
-    return new RunRequest(run, resultsFolder, other, modes, knossos);
+    return new RunRequest(runnableTest, resultsFolder, other, modes, knossos);
   }
 
   /** A copy with this mode added, if {@code isEnabled}; never removes the mode. */
@@ -63,19 +63,19 @@ public record RunRequest(
     if (isEnabled) {
       newModes.add(mode);
     }
-    return new RunRequest(run, resultsFolder, limits, newModes, knossos);
+    return new RunRequest(runnableTest, resultsFolder, limits, newModes, knossos);
   }
 
   public RunRequest withKnossos(Optional<Knossos> other) {
-    return new RunRequest(run, resultsFolder, limits, modes, other);
+    return new RunRequest(runnableTest, resultsFolder, limits, modes, other);
   }
 
   public Test test() {
-    return run.test();
+    return runnableTest.test();
   }
 
   public SystemUnderTest system() {
-    return run.system();
+    return runnableTest.system();
   }
 
   boolean keepsCluster() {
@@ -100,7 +100,7 @@ public record RunRequest(
    * Whether the seed is run again to check that it gives the same history; not possible if the run
    * may end early.
    */
-  boolean rerunsSeed() {
+  boolean checksRepeatability() {
     return system().simulatesForeignCode()
         && !modes.contains(Mode.SKIP_DETERMINISM_CHECK)
         && !failFast();

@@ -126,7 +126,7 @@ record SecretMasker(Secrets secrets) {
     List<Operation> maskedOps = certificate.operations().stream().map(maskOperation).toList();
     Certificate maskedCertificate =
         new Certificate.InProse(
-            certificate.rule(),
+            certificate.anomalyName(),
             maskedOps,
             certificate.explanation().mapStrings(secrets::mask),
             certificate.isTitled());

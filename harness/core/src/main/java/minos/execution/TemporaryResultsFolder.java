@@ -26,11 +26,11 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
   /**
    * Moves a run that stopped at its violation to the user's results, and updates its stored paths.
    *
-   * @param shrinkNote describes how the run was shrunk; see {@link RunInfo#shrunk(String)}
+   * @param shrinkNote describes how the run was shrunk; see {@link RunInfo#withShrinkNote(String)}
    */
   public FinishedRun moveToResults(FinishedRun finished, String shrinkNote, Path results)
       throws FileAccessException {
-    RunInfo info = finished.info().shrunk(shrinkNote);
+    RunInfo info = finished.info().withShrinkNote(shrinkNote);
     RunFolder from = finished.folder();
     RunFolder to = RunFolder.create(results, info.test().name(), info.startTime());
     move(from, to);

@@ -42,7 +42,7 @@ public sealed interface Fault {
   /** Partitions the network between nodes. */
   record Partition(FaultType type, PartitionShape target) implements Fault {
     @Override
-    public boolean appliesToSize(int nodeCount) {
+    public boolean appliesToNodeCount(int nodeCount) {
       return target.canPartition(nodeCount);
     }
   }
@@ -50,7 +50,7 @@ public sealed interface Fault {
   /** Changes nodes or their links; its type says how. */
   record OnNodes(FaultType type, TargetNodes target) implements Fault {
     @Override
-    public boolean appliesToSize(int nodeCount) {
+    public boolean appliesToNodeCount(int nodeCount) {
       int largestMinority = (nodeCount - 1) / 2;
       // Only a minority may lose data.
       return target.appliesToClusterSize(nodeCount)
@@ -66,7 +66,7 @@ public sealed interface Fault {
   /** Partitions the network between the nodes of two roles. */
   record BetweenRoles(FaultType type, RolePair target) implements Fault {
     @Override
-    public boolean appliesToSize(int nodeCount) {
+    public boolean appliesToNodeCount(int nodeCount) {
       return true;
     }
   }
@@ -84,8 +84,8 @@ public sealed interface Fault {
     }
 
     @Override
-    public boolean appliesToSize(int nodeCount) {
-      return inner.appliesToSize(nodeCount);
+    public boolean appliesToNodeCount(int nodeCount) {
+      return inner.appliesToNodeCount(nodeCount);
     }
 
     @Override
@@ -131,7 +131,7 @@ public sealed interface Fault {
     }
 
     @Override
-    public boolean appliesToSize(int nodeCount) {
+    public boolean appliesToNodeCount(int nodeCount) {
       return true;
     }
 
@@ -268,7 +268,7 @@ public sealed interface Fault {
   FaultTarget target();
 
   /** Whether this fault has an effect in a cluster of that size. */
-  boolean appliesToSize(int nodeCount);
+  boolean appliesToNodeCount(int nodeCount);
 
   /** Whether this fault can make nodes lose acknowledged data; see {@link FaultType#losesData}. */
   default boolean losesData() {

@@ -148,9 +148,9 @@ public record FaultSupport(
     boolean isolatesOne =
         fault.role().isPresent()
             && fault.target() instanceof PartitionShape shape
-            && RolePartitions.isolatesOne(shape)
+            && RolePartitions.isolatesOneNode(shape)
             && variants.roles().nodes(NodeRole::isFaultTarget).size() > 1;
-    return (fault.appliesToSize(candidateCount(fault)) || isolatesOne)
+    return (fault.appliesToNodeCount(candidateCount(fault)) || isolatesOne)
         && whyUnsupported(fault).isEmpty();
   }
 
@@ -176,7 +176,7 @@ public record FaultSupport(
             .orElse(nodeCount);
     boolean isWithinRole = variants.roles().faultTargets().size() > 1 && !type.isNodePartition();
     return type.faults().stream()
-        .anyMatch(fault -> fault.appliesToSize(isWithinRole ? largestRoleSize : nodeCount));
+        .anyMatch(fault -> fault.appliesToNodeCount(isWithinRole ? largestRoleSize : nodeCount));
   }
 
   private static Optional<String> whyUnavailable(

@@ -80,7 +80,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** The type's relative probability in {@code --fault-schedule dense}. */
-  default int denseWeight() {
+  default int weightInDenseSchedule() {
     return definition().denseWeight;
   }
 

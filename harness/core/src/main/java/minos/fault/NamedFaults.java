@@ -327,6 +327,6 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   private static boolean anyAppliesToSize(List<Fault> faults, int nodes) {
-    return faults.stream().anyMatch(fault -> fault.appliesToSize(nodes));
+    return faults.stream().anyMatch(fault -> fault.appliesToNodeCount(nodes));
   }
 }

@@ -53,7 +53,7 @@ final class FlawResultBuilder {
     costSinceCatch = costSinceCatch.plus(result);
     byConditions.merge(
         conditions,
-        new ConditionsResult(conditions, result.caught() ? 1 : 0, /* trials= */ 1),
+        new ConditionsResult(conditions, result.hasCaughtBug() ? 1 : 0, /* trials= */ 1),
         (sum, added) ->
             new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
     result.doubt().ifPresent(reason -> addDoubt(test, reason));
@@ -61,7 +61,7 @@ final class FlawResultBuilder {
       boolean wasTriggered = result.flawDeviations().getAsLong() > 0;
       triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (wasTriggered ? 1 : 0));
     }
-    if (result.caught()) {
+    if (result.hasCaughtBug()) {
       addCatch(conditions, test, result);
     }
   }

@@ -48,16 +48,16 @@ public final class Hunt {
    *
    * @param flaws ids, or {@link #NO_FLAW}
    * @param conditions the workloads and faults, which trials use in turn; not empty
-   * @param catches the catches required per flaw. For a client-visible flaw, at least one must come
-   *     from the history check. {@link #NO_FLAW} instead runs for its share of the budget
-   * @param runs maximum trials per flaw
+   * @param requiredCatches the catches required per flaw. For a client-visible flaw, at least one
+   *     must come from the history check. {@link #NO_FLAW} instead runs for its share of the budget
+   * @param maxTrials maximum trials per flaw
    * @param budget wall-clock limit for all flaws; unfinished trials do not count
    */
   public record Settings(
       List<String> flaws,
       List<TrialConditions> conditions,
-      int catches,
-      int runs,
+      int requiredCatches,
+      int maxTrials,
       Duration budget,
       Set<BugDetector> detectors) {}
 
@@ -152,14 +152,14 @@ public final class Hunt {
   }
 
   private boolean hasEnoughTrials(FlawResultBuilder hunt) {
-    return hunt.trials() >= settings.runs || isCaughtOftenEnough(hunt);
+    return hunt.trials() >= settings.maxTrials || isCaughtOftenEnough(hunt);
   }
 
   private boolean isCaughtOftenEnough(FlawResultBuilder hunt) {
     boolean needsHistoryCatch =
         settings.detectors.contains(BugDetector.HISTORY) && isVisibleToClients(hunt.flaw());
     return !isControl(hunt)
-        && hunt.catchCount() >= settings.catches
+        && hunt.catchCount() >= settings.requiredCatches
         && (!needsHistoryCatch || hunt.caughtBy(BugDetector.HISTORY) > 0);
   }
 
@@ -175,7 +175,7 @@ public final class Hunt {
   private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
     long batchSize = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
     ParallelRuns.runInOrder(
-        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batchSize, settings.runs))
+        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batchSize, settings.maxTrials))
             .boxed()
             .toList(),
         threads,

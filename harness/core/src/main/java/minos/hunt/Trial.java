@@ -67,7 +67,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       OptionalLong flawDeviations,
       long virtualNanos,
       long processorNanos) {
-    public boolean caught() {
+    public boolean hasCaughtBug() {
       return !detections.isEmpty();
     }
 

@@ -95,7 +95,7 @@ public record Outcome(
   public Set<String> anomalies() {
     List<String> historyAnomalies =
         Verdicts.counterexamples(historyVerdict)
-            .map(counterexample -> counterexample.certificate().rule())
+            .map(counterexample -> counterexample.certificate().anomalyName())
             .toList();
     return Set.copyOf(
         historyAnomalies.isEmpty()
@@ -162,12 +162,12 @@ public record Outcome(
   public Outcome withCheckResult(RunCheck check, Verdict verdict) {
     List<String> doubtReasons =
         verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
-    return withChecks(check)
+    return withPerformedChecks(check)
         .withFindings(Symptoms.findings(check, verdict, /* operations= */ List.of()))
         .withDoubts(Doubt.of(check, Doubt.Rank.INDEPENDENT, doubtReasons));
   }
 
-  public Outcome withChecks(RunCheck... more) {
+  public Outcome withPerformedChecks(RunCheck... more) {
     return new Outcome(
         historyVerdict,
         findings,

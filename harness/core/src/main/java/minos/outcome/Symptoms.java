@@ -87,7 +87,7 @@ public final class Symptoms {
         symptom(counterexample, operations)
             .ifPresent(name -> bySymptom.putIfAbsent(name, counterexample)));
     if (bySymptom.isEmpty()) {
-      bySymptom.put(smallestFirst.getFirst().certificate().rule(), smallestFirst.getFirst());
+      bySymptom.put(smallestFirst.getFirst().certificate().anomalyName(), smallestFirst.getFirst());
     }
     return bySymptom.entrySet().stream()
         .map(each ->
@@ -104,8 +104,8 @@ public final class Symptoms {
    */
   private static Optional<String> symptom(
       Counterexample counterexample, List<Operation> operations) {
-    if (!READ_MISSES_WRITE_RULES.contains(counterexample.certificate().rule())) {
-      return Optional.of(counterexample.certificate().rule());
+    if (!READ_MISSES_WRITE_RULES.contains(counterexample.certificate().anomalyName())) {
+      return Optional.of(counterexample.certificate().anomalyName());
     }
     Operation wrongReadOperation = counterexample.refused();
     Op wrongRead = wrongReadOperation.completion().orElse(wrongReadOperation.invocation());

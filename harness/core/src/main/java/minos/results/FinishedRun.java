@@ -24,7 +24,7 @@ public record FinishedRun(
 
   /** Marks the run as a shrinking result, in {@code run.json} and in the returned copy. */
   public FinishedRun markAsShrunk(String shrinkNote) throws FileAccessException {
-    RunInfo shrunkInfo = info.shrunk(shrinkNote);
+    RunInfo shrunkInfo = info.withShrinkNote(shrinkNote);
     shrunkInfo.writeTo(folder);
     return new FinishedRun(folder, shrunkInfo, history, outcome, faults, coverage, checkNanos);
   }

@@ -71,7 +71,7 @@ final class OutcomeJson {
         Doubt.Rank rank = check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT;
         outcome = outcome.withDoubts(Doubt.of(check, rank, reportedReasons));
       } else {
-        outcome = outcome.withChecks(check); // The check ran and passed.
+        outcome = outcome.withPerformedChecks(check); // The check ran and passed.
       }
     }
     boolean partsExplainVerdict = outcome.validity() == runVerdict.validity();

@@ -136,12 +136,12 @@ public record RunInfo(
    *
    * @param shrinkNote names the original run, and says how often this run failed when repeated
    */
-  public RunInfo shrunk(String shrinkNote) {
+  public RunInfo withShrinkNote(String shrinkNote) {
     return withClusterEntry(SHRINK_NOTE_KEY, shrinkNote);
   }
 
   /** The note on how this run was shrunk; empty if it was not. */
-  public Optional<String> shrunk() {
+  public Optional<String> withShrinkNote() {
     return Optional.ofNullable(clusterInfo.get(SHRINK_NOTE_KEY));
   }
 

@@ -239,7 +239,7 @@ public final class VerdictJson {
     var core = node.putArray("core");
     counterexample.core().forEach(operation -> core.add(operation.invocation().index()));
     counterexample.possible().forEach(node.putArray("possible")::add);
-    node.put("rule", counterexample.certificate().rule());
+    node.put("rule", counterexample.certificate().anomalyName());
   }
 
   private static Verdict read(JsonNode node) {

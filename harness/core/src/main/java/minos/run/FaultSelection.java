@@ -60,7 +60,7 @@ public record FaultSelection(
   /** The selected faults that the script or the schedule uses. */
   public List<NamedFaults> scheduledKinds(FaultSupport support) {
     return script
-        .map(FaultScript::kinds)
+        .map(FaultScript::distinctFaults)
         .orElseGet(() -> timing.pattern().coveredKinds(resolve(support), support.nodeCount()));
   }
 

@@ -42,7 +42,7 @@ public record RunOption<T>(
     return new RunOption<>(name, type, placeholder, filled, defaultValue, valueGetter, rangeCheck);
   }
 
-  RunOption<T> byDefault(T value) {
+  RunOption<T> withDefault(T value) {
     return new RunOption<>(
         name, type, placeholder, help, Optional.of(value), valueGetter, rangeCheck);
   }

@@ -35,7 +35,7 @@ public final class RunOptions {
   public static final RunOption<List<String>> HOSTS =
       register(
           RunOption.of("hosts", OptionType.list(OptionType.Form.COMMA_SEPARATED), "HOST")
-              .byDefault(List.of())
+              .withDefault(List.of())
               .withGetter(test -> test.deployment().hosts())
               .help(
                   "Machines for the nodes, as ssh names them; implies --in ssh. HOST=10.0.0.1 gives"
@@ -44,14 +44,14 @@ public final class RunOptions {
   public static final RunOption<String> SYSTEM =
       register(
           RunOption.of("system", OptionType.STRING, "NAME")
-              .byDefault("raft-kv")
+              .withDefault("raft-kv")
               .withGetter(test -> test.deployment().system())
               .help("System under test (default: {default}; see: minos list)."));
 
   public static final RunOption<String> WORKLOAD =
       register(
           RunOption.of("workload", OptionType.STRING, "NAME")
-              .byDefault("register")
+              .withDefault("register")
               .withGetter(test -> test.clients().workload())
               .help(
                   "What clients do (default: {default}, or one that the system supports; see: minos"
@@ -60,7 +60,7 @@ public final class RunOptions {
   public static final RunOption<Map<String, Integer>> NODES =
       register(
           RunOption.of("nodes", OptionType.NODE_COUNTS, "N")
-              .byDefault(Map.of(OptionType.NO_ROLE, 5))
+              .withDefault(Map.of(OptionType.NO_ROLE, 5))
               .withGetter(test -> nodeCounts(test.deployment()))
               .help(
                   "Number of nodes (default: {default}, or 1 if the servers have no peers). With"
@@ -70,7 +70,7 @@ public final class RunOptions {
   public static final RunOption<Map<String, String>> VAR =
       register(
           RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
-              .byDefault(Map.of())
+              .withDefault(Map.of())
               .withGetter(test -> new TreeMap<>(test.deployment().variables()))
               .help(
                   "Value of a variable of the store description (default: the first value listed"
@@ -98,7 +98,7 @@ public final class RunOptions {
   public static final RunOption<SchedulePattern> FAULT_SCHEDULE =
       register(
           RunOption.of("fault-schedule", OptionType.SCHEDULE, "NAME")
-              .byDefault(SchedulePattern.TURNS)
+              .withDefault(SchedulePattern.TURNS)
               .withGetter(test -> test.faults().timing().pattern())
               .help(
                   "Schedule of the faults, such as turns (one at a time), dense (short and"
@@ -115,7 +115,7 @@ public final class RunOptions {
   public static final RunOption<String> FAULTS =
       register(
           RunOption.of("faults", OptionType.STRING, "LIST|available|all|none")
-              .byDefault("partition,kill,pause")
+              .withDefault("partition,kill,pause")
               .withGetter(test -> test.faults().label())
               .help(
                   "Faults to inject (default: {default}). For raft-kv the default adds"
@@ -125,7 +125,7 @@ public final class RunOptions {
   public static final RunOption<Duration> TIME =
       register(
           duration("time", /* example= */ "30s")
-              .byDefault(Duration.ofSeconds(30))
+              .withDefault(Duration.ofSeconds(30))
               .withGetter(Test::time)
               .help(
                   "How long clients send operations: 500ms, 30s, 5m, 1h; simulated time with --in"
@@ -135,7 +135,7 @@ public final class RunOptions {
       register(
           count("concurrency")
               .mustBe(count -> count <= CONCURRENCY_MAX, "at most " + CONCURRENCY_MAX)
-              .byDefault(10)
+              .withDefault(10)
               .withGetter(test -> test.clients().concurrency())
               .help(
                   "Number of concurrent clients (default: {default}; 30 under dense faults, unless"
@@ -147,7 +147,7 @@ public final class RunOptions {
               .mustBe(
                   rate -> rate >= 0 && Double.isFinite(rate),
                   "a number of operations per second, or 0 for as many as possible")
-              .byDefault(100.0)
+              .withDefault(100.0)
               .withGetter(test -> test.clients().rate())
               .help(
                   "Operations per second, over all clients; 0 for as many as possible (default:"
@@ -158,7 +158,7 @@ public final class RunOptions {
   public static final RunOption<Integer> KEYS =
       register(
           count("keys")
-              .byDefault(5)
+              .withDefault(5)
               .withGetter(test -> test.clients().keyCount())
               .help(
                   "Number of objects (default: {default}; under dense faults 2, each replaced after"
@@ -167,7 +167,7 @@ public final class RunOptions {
   public static final RunOption<Map<String, String>> SET =
       register(
           RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
-              .byDefault(Map.of())
+              .withDefault(Map.of())
               // The value of --checks is stored as a setting too, but has its own option.
               .withGetter(test ->
                   new TreeMap<>(RunChecker.withoutChecks(test.clients().settings()).values()))
@@ -192,7 +192,7 @@ public final class RunOptions {
   public static final RunOption<PartSeeds> PART_SEED =
       register(
           RunOption.of("part-seed", OptionType.PART_SEEDS, "PART=N")
-              .byDefault(PartSeeds.NONE)
+              .withDefault(PartSeeds.NONE)
               .withGetter(Test::partSeeds)
               .help(
                   "Change the random seed of one part of the run, and repeat the rest. PART is"
@@ -201,21 +201,21 @@ public final class RunOptions {
   public static final RunOption<List<String>> FLAW =
       register(
           RunOption.of("flaw", OptionType.list(OptionType.Form.REPEATED), "ID")
-              .byDefault(List.of())
+              .withDefault(List.of())
               .withGetter(test -> test.deployment().flaws())
               .help("Plant a known bug in every node, to see Minos find it (see: minos list)."));
 
   public static final RunOption<String> IMAGE =
       register(
           RunOption.of("image", OptionType.STRING, "IMAGE")
-              .byDefault("")
+              .withDefault("")
               .withGetter(test -> test.deployment().image())
               .help("Container image to use instead of the system's own."));
 
   public static final RunOption<String> PROGRAM =
       register(
           RunOption.of("program", OptionType.STRING, "COMMAND")
-              .byDefault("")
+              .withDefault("")
               .withGetter(test -> ShellText.quoteAll(test.deployment().program()))
               .help(
                   "Command that starts a node of your own store: --program './kv --debug'; or the"
@@ -260,13 +260,13 @@ public final class RunOptions {
   public static final RunOption<Duration> CHECK_BUDGET =
       register(
           RunOption.of("check-budget", OptionType.DURATION, "60s")
-              .byDefault(Limits.DEFAULT.time())
+              .withDefault(Limits.DEFAULT.time())
               .help("Time limit for checking a history (default: 60s)."));
 
   public static final RunOption<MemorySize> CHECK_MEMORY =
       register(
           RunOption.of("check-memory", OptionType.MEMORY, "256m")
-              .byDefault(new MemorySize(Limits.DEFAULT.memoryBytes()))
+              .withDefault(new MemorySize(Limits.DEFAULT.memoryBytes()))
               .help("Memory limit for the search on one object (default: {default})."));
 
   private RunOptions() {}
@@ -313,7 +313,7 @@ public final class RunOptions {
   }
 
   private static RunOption<Boolean> flag(String name) {
-    return RunOption.of(name, OptionType.FLAG, /* placeholder= */ "").byDefault(false);
+    return RunOption.of(name, OptionType.FLAG, /* placeholder= */ "").withDefault(false);
   }
 
   private static Map<String, Integer> nodeCounts(Deployment deployment) {

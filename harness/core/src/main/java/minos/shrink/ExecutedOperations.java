@@ -23,11 +23,11 @@ final class ExecutedOperations {
    *
    * @param client the number of its client
    * @param node the index of the node that received it
-   * @param isFinal whether it was a read after all faults were healed
+   * @param isFinalRead whether it was a read after all faults were healed
    * @param inContradiction whether it is among the operations that prove the violation
    */
   record Executed(
-      Operation operation, int client, int node, boolean isFinal, boolean inContradiction) {
+      Operation operation, int client, int node, boolean isFinalRead, boolean inContradiction) {
     long startNanos() {
       return operation.invocation().time();
     }
@@ -42,7 +42,7 @@ final class ExecutedOperations {
      * succeeds.
      */
     Executed asFinalRead() {
-      return new Executed(operation, client, node, /* isFinal= */ true, inContradiction);
+      return new Executed(operation, client, node, /* isFinalRead= */ true, inContradiction);
     }
   }
 
@@ -105,7 +105,7 @@ final class ExecutedOperations {
     List<Op> finalReads = new ArrayList<>();
     for (Executed executed : subset) {
       Op invocation = executed.operation().invocation();
-      if (executed.isFinal()) {
+      if (executed.isFinalRead()) {
         finalReads.add(RunSchedule.reschedule(invocation, /* time= */ 0, /* client= */ 0));
       } else {
         ops.add(

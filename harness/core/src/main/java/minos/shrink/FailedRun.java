@@ -48,7 +48,7 @@ public record FailedRun<R>(
   FailedRun<R> withRecordedOperations() {
     RunSchedule fixedOpsSchedule =
         schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clientCount()));
-    return schedule.generatedLoad().isEmpty()
+    return schedule.generatedLoadDuration().isEmpty()
         ? this
         : new FailedRun<>(
             fixedOpsSchedule, history, contradiction, otherFindingNanos, messageFaults, recording);
@@ -58,7 +58,7 @@ public record FailedRun<R>(
    * The end times of the contradiction's operations or, if there are none, the times of the other
    * findings.
    */
-  LongStream contradictionNanos() {
+  LongStream evidenceTimesNanos() {
     return contradiction.isEmpty()
         ? otherFindingNanos.stream().mapToLong(Long::longValue)
         : contradiction.stream().mapToLong(op -> op.completion().orElse(op.invocation()).time());
@@ -75,6 +75,6 @@ public record FailedRun<R>(
             .mapToLong(FaultScript.Entry::startNanos)
             .max()
             .orElse(history.ops().isEmpty() ? 0 : history.ops().getLast().time());
-    return contradictionNanos().max().orElse(fallbackNanos);
+    return evidenceTimesNanos().max().orElse(fallbackNanos);
   }
 }

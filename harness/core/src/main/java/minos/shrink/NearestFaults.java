@@ -71,7 +71,7 @@ final class NearestFaults {
    */
   private static long distanceNanos(FaultScript.Entry fault, FailedRun<?> run, long failedAtNanos) {
     long faultEnd = fault.endNanos().orElse(Long.MAX_VALUE);
-    return LongStream.concat(LongStream.of(failedAtNanos), run.contradictionNanos())
+    return LongStream.concat(LongStream.of(failedAtNanos), run.evidenceTimesNanos())
         .map(moment -> Math.max(0, Math.max(fault.startNanos() - moment, moment - faultEnd)))
         .min()
         .orElseThrow();

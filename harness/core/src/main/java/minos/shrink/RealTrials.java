@@ -96,7 +96,7 @@ public final class RealTrials<R> implements Trials {
   public List<Reduction> reductionsToLikelyCauses() {
     RunSchedule current = smallest.schedule();
     boolean generatesOperations =
-        recorded.schedule().generatedLoad().isPresent()
+        recorded.schedule().generatedLoadDuration().isPresent()
             || (!keepsOperations && !current.faults().isEmpty());
     if (generatesOperations) {
       return hasReproduced()
@@ -115,7 +115,7 @@ public final class RealTrials<R> implements Trials {
           new Reduction(
               "the same lost messages", current.withReliableNetwork(smallest.messageFaults())));
     }
-    if (current.generatedLoad().isEmpty()) {
+    if (current.generatedLoadDuration().isEmpty()) {
       reductions.removeIf(
           reduction -> RunSchedule.BY_SIZE.compare(reduction.schedule(), current) >= 0);
     }
@@ -137,7 +137,8 @@ public final class RealTrials<R> implements Trials {
         Stream.concat(
                 untried.stream(),
                 untried.stream()
-                    .filter(it -> it.schedule().generatedLoad().isEmpty() || !hasReproduced())
+                    .filter(
+                        it -> it.schedule().generatedLoadDuration().isEmpty() || !hasReproduced())
                     .map(it -> reseed(it.description(), it.schedule(), /* seedOffset= */ 1)))
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
@@ -166,13 +167,15 @@ public final class RealTrials<R> implements Trials {
   /** Zeroes seed and load duration, so that all attempts of one candidate are equal. */
   private static RunSchedule normalize(RunSchedule schedule) {
     RunSchedule withoutDuration =
-        schedule.generatedLoad().isEmpty() ? schedule : schedule.withGeneratedLoad(Duration.ZERO);
+        schedule.generatedLoadDuration().isEmpty()
+            ? schedule
+            : schedule.withGeneratedLoad(Duration.ZERO);
     return withoutDuration.withSeed(0);
   }
 
   private Reduction withTrialTiming(Reduction candidate) {
     RunSchedule schedule = candidate.schedule();
-    return schedule.generatedLoad().isEmpty()
+    return schedule.generatedLoadDuration().isEmpty()
         ? candidate
         : new Reduction(
             candidate.description(),
@@ -202,7 +205,7 @@ public final class RealTrials<R> implements Trials {
       return false;
     }
     smallest = failure;
-    long loadNanos = failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L);
+    long loadNanos = failure.schedule().generatedLoadDuration().map(Duration::toNanos).orElse(0L);
     long nanosInPassedRuns = loadNanos * (batch.finishedRuns() - batch.failed().size());
     long nanosInFailedRuns =
         failure.failedAtNanos()
@@ -222,7 +225,7 @@ public final class RealTrials<R> implements Trials {
     return runs.run(
         IntStream.rangeClosed(1, times)
             .mapToObj(number -> {
-              int seedOffset = schedule.generatedLoad().isEmpty() ? 0 : number;
+              int seedOffset = schedule.generatedLoadDuration().isEmpty() ? 0 : number;
               return reseed("the same again", schedule, seedOffset);
             })
             .iterator(),
@@ -257,7 +260,7 @@ public final class RealTrials<R> implements Trials {
     RunSchedule smallestSchedule = smallest.schedule();
     // A failing run stops early, so a longer load only slows down passing runs.
     RunSchedule finalSchedule =
-        smallestSchedule.generatedLoad().isEmpty()
+        smallestSchedule.generatedLoadDuration().isEmpty()
             ? smallestSchedule
             : smallestSchedule.withGeneratedLoad(
                 loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
@@ -271,7 +274,7 @@ public final class RealTrials<R> implements Trials {
             /* failuresMax= */ Integer.MAX_VALUE,
             /* reserveNanos= */ 0);
     FailedRun<R> reportedRun =
-        smallestSchedule.generatedLoad().isEmpty()
+        smallestSchedule.generatedLoadDuration().isEmpty()
             ? smallest
             : batch.failed().stream()
                 .map(CandidateBatches.Failed::run)

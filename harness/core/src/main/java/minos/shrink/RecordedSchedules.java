@@ -39,7 +39,7 @@ public final class RecordedSchedules {
         test.clients().concurrency(),
         test.seed(Part.NETWORK),
         /* messageFaults= */ Optional.empty(),
-        /* generatedLoad= */ Optional.empty());
+        /* generatedLoadDuration= */ Optional.empty());
   }
 
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {

@@ -84,7 +84,7 @@ final class ReductionsToContradiction {
     RunSchedule minimal = contradictionPlus(/* alsoKeep= */ operation -> false);
     reductions.add(
         new Reduction(
-            "the contradiction, with less idle time", minimal.withGapsUpTo(GAP_MAX_NANOS)));
+            "the contradiction, with less idle time", minimal.withGapsCappedAt(GAP_MAX_NANOS)));
     reductions.add(new Reduction("the contradiction", minimal));
     reductions.add(
         new Reduction(
@@ -106,7 +106,7 @@ final class ReductionsToContradiction {
     reductions.add(
         new Reduction(
             "all operations during the contradiction", contradictionPlus(operation -> true)));
-    boolean endsInFinalReads = contradiction.stream().anyMatch(Executed::isFinal);
+    boolean endsInFinalReads = contradiction.stream().anyMatch(Executed::isFinalRead);
     reductions.add(
         new Reduction(
             "the run up to the contradiction",
@@ -125,7 +125,7 @@ final class ReductionsToContradiction {
             .flatMapToLong(fault -> fault.endNanos().stream())
             .filter(end -> end <= lastStart)
             .max();
-    if (lastHealNanos.isEmpty() || contradiction.stream().anyMatch(Executed::isFinal)) {
+    if (lastHealNanos.isEmpty() || contradiction.stream().anyMatch(Executed::isFinalRead)) {
       return Optional.empty();
     }
     List<Executed> operations =
@@ -143,7 +143,7 @@ final class ReductionsToContradiction {
                     : it)
             .toList();
     RunSchedule reduced = executed.scheduleOf(operations).withFaults(faultsWithoutLastHeal);
-    return Optional.of(trimIdleStart(reduced).withGapsUpTo(GAP_MAX_NANOS));
+    return Optional.of(trimIdleStart(reduced).withGapsCappedAt(GAP_MAX_NANOS));
   }
 
   /**
@@ -214,7 +214,7 @@ final class ReductionsToContradiction {
       boolean isLater =
           operation.startNanos() >= endNanos
               && operation.operation().isOk()
-              && !operation.isFinal();
+              && !operation.isFinalRead();
       boolean isTransaction = invocation(operation).key() == null;
       if (isLater && isTransaction) {
         boolean readsUnreadKey = unreadKeys.removeAll(keysReadBy(invocation(operation)));
@@ -249,7 +249,7 @@ final class ReductionsToContradiction {
 
   private RunSchedule contradictionPlus(Predicate<Executed> alsoKeep, long until) {
     Predicate<Executed> isLoadInSpan =
-        it -> !it.isFinal() && it.startNanos() >= startNanos && it.startNanos() <= until;
+        it -> !it.isFinalRead() && it.startNanos() >= startNanos && it.startNanos() <= until;
     List<Executed> kept =
         executed.all().stream()
             .filter(it -> it.inContradiction() || (isLoadInSpan.test(it) && alsoKeep.test(it)))

@@ -34,14 +34,14 @@ import minos.run.Test;
  *
  * @param ops invocations, ordered by time; {@code process} holds the client number
  * @param finalReads reads after all faults are healed
- * @param faults ordered by start time; but with a {@code generatedLoad}, the likeliest cause of the
- *     failure comes first
+ * @param faults ordered by start time; but with a {@code generatedLoadDuration}, the likeliest
+ *     cause of the failure comes first
  * @param firstNode the first node's number, such as 1 for n1
  * @param seed random seed for all choices that this schedule leaves open
  * @param messageFaults the messages that the simulated network loses, duplicates or delays. All
  *     other messages arrive once and in order. Absent if the network is random
- * @param generatedLoad if present, the workload generates operations for this long, replacing
- *     {@code ops}, and the faults repeat
+ * @param generatedLoadDuration if present, the workload generates operations for this long,
+ *     replacing {@code ops}, and the faults repeat
  */
 public record RunSchedule(
     List<Op> ops,
@@ -52,7 +52,7 @@ public record RunSchedule(
     int clientCount,
     long seed,
     Optional<List<Mishap>> messageFaults,
-    Optional<Duration> generatedLoad) {
+    Optional<Duration> generatedLoadDuration) {
   /** Time for pending operations to finish after the last event. */
   private static final long DRAIN_NANOS = 5_000_000_000L;
 
@@ -93,11 +93,13 @@ public record RunSchedule(
     return baseTest
         .with(baseTest.deployment().withNodes(nodeCount).apart(latency))
         .with(
-            generatedLoad.isPresent()
+            generatedLoadDuration.isPresent()
                 ? clientPlan
                 : clientPlan.withOps(new OpScript(ops, finalReads)))
-        .with(baseTest.faults().withScript(script(/* repeats= */ generatedLoad.isPresent())))
-        .withTime(generatedLoad.orElse(Duration.ofMillis((endNanos() + DRAIN_NANOS) / 1_000_000)))
+        .with(
+            baseTest.faults().withScript(script(/* repeats= */ generatedLoadDuration.isPresent())))
+        .withTime(
+            generatedLoadDuration.orElse(Duration.ofMillis((endNanos() + DRAIN_NANOS) / 1_000_000)))
         .withSeed(seed)
         .with(PartSeeds.NONE);
   }
@@ -140,7 +142,7 @@ public record RunSchedule(
         clientCount,
         seed,
         messageFaults,
-        /* generatedLoad= */ Optional.empty());
+        /* generatedLoadDuration= */ Optional.empty());
   }
 
   /** The names of all nodes. */
@@ -187,7 +189,7 @@ public record RunSchedule(
         clientCount,
         seed,
         messageFaults,
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   /**
@@ -195,7 +197,7 @@ public record RunSchedule(
    * final read of the key, a stale read looks like a lost write.
    */
   public boolean canDistinguish(Finding finding) {
-    return generatedLoad.isPresent()
+    return generatedLoadDuration.isPresent()
         || Symptoms.readOfLostWrite(finding)
             .map(read -> finalReads.stream().anyMatch(op -> Objects.equals(op.key(), read.key())))
             .orElse(true);
@@ -211,7 +213,7 @@ public record RunSchedule(
         clientCount,
         seed,
         messageFaults,
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   RunSchedule withFaults(List<FaultScript.Entry> remaining) {
@@ -224,7 +226,7 @@ public record RunSchedule(
         clientCount,
         seed,
         messageFaults,
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   RunSchedule withSeed(long newSeed) {
@@ -237,7 +239,7 @@ public record RunSchedule(
         clientCount,
         newSeed,
         messageFaults,
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   RunSchedule withMessageFaults(List<Mishap> remaining) {
@@ -250,7 +252,7 @@ public record RunSchedule(
         clientCount,
         seed,
         Optional.of(remaining),
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   /**
@@ -274,7 +276,15 @@ public record RunSchedule(
 
   RunSchedule withClientCount(int count) {
     return new RunSchedule(
-        ops, finalReads, faults, nodeCount, firstNode, count, seed, messageFaults, generatedLoad);
+        ops,
+        finalReads,
+        faults,
+        nodeCount,
+        firstNode,
+        count,
+        seed,
+        messageFaults,
+        generatedLoadDuration);
   }
 
   RunSchedule withNodes(int count, List<FaultScript.Entry> faultsLeft) {
@@ -287,7 +297,7 @@ public record RunSchedule(
         clientCount,
         seed,
         messageFaults,
-        generatedLoad);
+        generatedLoadDuration);
   }
 
   /** A copy with only the operations on one object. */
@@ -320,7 +330,7 @@ public record RunSchedule(
             .mapToLong(Op::time)
             .max()
             .orElse(0);
-    boolean canTruncate = finalReads.isEmpty() && generatedLoad.isEmpty();
+    boolean canTruncate = finalReads.isEmpty() && generatedLoadDuration.isEmpty();
     return canTruncate ? truncatedAt(lastStartNanos) : this;
   }
 
@@ -330,7 +340,7 @@ public record RunSchedule(
   }
 
   /** Caps the gaps between events. The time before the first event is unchanged. */
-  RunSchedule withGapsUpTo(long gapMaxNanos) {
+  RunSchedule withGapsCappedAt(long gapMaxNanos) {
     NavigableMap<Long, Long> shiftByTime = new TreeMap<>();
     long removedNanos = 0;
     long previous = sortedEventTimes().stream().findFirst().orElse(0L);

@@ -139,7 +139,7 @@ public final class Shrinker {
       reduceToOneKey();
       reduce("final reads", current.finalReads(), RunSchedule::withFinalReads);
     }
-    boolean hasExplicitOperations = current.generatedLoad().isEmpty();
+    boolean hasExplicitOperations = current.generatedLoadDuration().isEmpty();
     if (hasExplicitOperations) {
       reduce("faults", current.faults(), RunSchedule::withFaults);
     } else {
@@ -155,7 +155,7 @@ public final class Shrinker {
         .ifPresent(faults -> reduce("messages", faults, RunSchedule::withMessageFaults));
     reduceOperations();
     reduceRepeatedly("nodes", this::withFewerNodes);
-    if (current.generatedLoad().isEmpty()
+    if (current.generatedLoadDuration().isEmpty()
         && current.activeClients().size() < current.clientCount()) {
       trySchedules("clients", List.of(current.withoutIdleClients()));
     }
@@ -293,7 +293,7 @@ public final class Shrinker {
             (current.nodeCount() - removal.size()) % 2 == 1
                 && Collections.disjoint(removal, leaders))
         .filter(removal ->
-            current.nodeCount() - removal.size() > 1 || current.generatedLoad().isEmpty())
+            current.nodeCount() - removal.size() > 1 || current.generatedLoadDuration().isEmpty())
         .toList();
   }
 

@@ -87,7 +87,7 @@ public final class SimulatedMapRun {
             nextAttempt),
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new FaultPlan(
-            faultScript.map(FaultScript::kinds).orElse(kinds),
+            faultScript.map(FaultScript::distinctFaults).orElse(kinds),
             faultScript.map(FaultScript::schedule).orElseGet(schedule),
             faultScript,
             root.child("nemesis"),

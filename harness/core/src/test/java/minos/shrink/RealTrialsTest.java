@@ -162,7 +162,8 @@ class RealTrialsTest {
         least.faults().stream().map(FaultScript.Entry::fault).toList());
     assertEquals(0, least.operationCount());
     assertTrue(
-        least.generatedLoad().isPresent() && least.endNanos() <= 2 * SECOND, least::toString);
+        least.generatedLoadDuration().isPresent() && least.endNanos() <= 2 * SECOND,
+        least::toString);
   }
 
   @Test

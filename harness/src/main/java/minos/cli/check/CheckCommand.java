@@ -115,7 +115,7 @@ public final class CheckCommand implements Callable<Integer> {
    * Fast path that avoids picocli. Handles {@code FILE... [--model-program COMMAND]}, and returns
    * empty for other arguments.
    */
-  public static Optional<CheckCommand> withoutParser(
+  public static Optional<CheckCommand> tryParseWithoutPicocli(
       Console console, InstalledExtensions extensions, List<String> args) {
     CheckCommand command = new CheckCommand(console, extensions);
     command.arguments = args;

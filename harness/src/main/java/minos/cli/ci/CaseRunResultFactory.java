@@ -232,7 +232,9 @@ public final class CaseRunResultFactory {
         .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();
     OptionalLong p99Micros =
-        latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000);
+        latencies.count() == 0
+            ? OptionalLong.empty()
+            : OptionalLong.of(latencies.p99Nanos() / 1_000);
     return new CaseRunResult.Metrics(
         report.statistics().ok(),
         report.statistics().fail(),

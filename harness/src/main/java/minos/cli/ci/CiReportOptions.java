@@ -60,7 +60,7 @@ public final class CiReportOptions {
    * Replaces the old JUnit XML and report folder with an error, and deletes the other reports, so
    * that CI sees no stale result if this command is killed.
    */
-  public void replaceOldReports() throws FileAccessException {
+  public void invalidateOldReports() throws FileAccessException {
     new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.reportFolder))
         .write("Minos was stopped before it reached a verdict: killed, or out of time.");
     for (Path file : Stream.of(markdown, json).filter(Objects::nonNull).toList()) {

@@ -98,7 +98,7 @@ public record ResolvedRun(
     // Building the selection validates the fault options.
     FaultSelection unused =
         FaultOptions.selection(options, system, run.nodes(), /* missingCapabilities= */ Map.of());
-    InstalledExtensions.requireFlaws(options.get(FLAW), system);
+    InstalledExtensions.requireKnownFlaws(options.get(FLAW), system);
     // The world and the seed are not chosen yet, but a Test needs both.
     Test placeholderTest = Test.of(run.options().with(WORLD, World.SIM).with(SEED, 0L));
     SettingsValidator.validate(placeholderTest.clients(), workload);

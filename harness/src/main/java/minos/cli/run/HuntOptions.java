@@ -96,7 +96,7 @@ final class HuntOptions {
    */
   List<String> flaws(SystemUnderTest system) throws BadArguments {
     boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
-    InstalledExtensions.requireFlaws(
+    InstalledExtensions.requireKnownFlaws(
         flaws.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).toList(), system);
     if (!flaws.isEmpty()) {
       return flaws.stream().distinct().toList();

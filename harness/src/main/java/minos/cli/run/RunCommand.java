@@ -157,7 +157,7 @@ public final class RunCommand implements Callable<Integer> {
     FaultOptions.ignoredKeysWarning(run.options()).ifPresent(console::complain);
     WorldChoice choice = chooseWorld(run);
     try (Knossos knossos = secondOpinion.startKnossos()) {
-      reports.replaceOldReports();
+      reports.invalidateOldReports();
       results.prepareFolder(console);
       return executeOrFallBack(run, choice, Optional.ofNullable(knossos));
     }
@@ -326,7 +326,7 @@ public final class RunCommand implements Callable<Integer> {
     RunListener listener = simulated ? status.warningsOnly() : status;
     RepeatedRuns batch = new RepeatedRuns(firstRequest, runCount, threads, listener);
     ConsoleTestRun.handleCtrlC(status, "no further run starts", batch::stop, batch::abort);
-    String checker = firstRequest.run().checker().name();
+    String checker = firstRequest.runnableTest().checker().name();
     RepeatedRunsPrinter printer =
         new RepeatedRunsPrinter(console, Headline.checkedProperty(checker));
     long startNanos = clock.nanos();

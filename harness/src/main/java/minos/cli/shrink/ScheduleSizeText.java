@@ -12,7 +12,7 @@ final class ScheduleSizeText {
 
   static String of(RunSchedule schedule) {
     List<String> parts = new ArrayList<>();
-    boolean hasFixedOperations = schedule.generatedLoad().isEmpty();
+    boolean hasFixedOperations = schedule.generatedLoadDuration().isEmpty();
     if (hasFixedOperations) {
       parts.add(pluralize(schedule.operationCount(), "operation"));
     }
@@ -27,7 +27,7 @@ final class ScheduleSizeText {
     String length = Durations.readable(schedule.endNanos());
     parts.add(
         schedule
-            .generatedLoad()
+            .generatedLoadDuration()
             .map(loadTime ->
                 "a round of %s, repeated for %s".formatted(length, Durations.label(loadTime)))
             .orElse(length));

@@ -27,5 +27,5 @@ sealed interface CaseRun permits LocalCaseRun, ProcessCaseRun {
   }
 
   /** Aborts the run and removes its cluster. Thread-safe. */
-  void abandon();
+  void abortAndRemoveCluster();
 }

@@ -76,7 +76,7 @@ final class LocalCaseRun implements CaseRun {
   }
 
   @Override
-  public void abandon() {
+  public void abortAndRemoveCluster() {
     if (!isSimulated) {
       run.abort();
     }

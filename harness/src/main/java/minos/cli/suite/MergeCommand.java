@@ -79,7 +79,7 @@ public final class MergeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException {
-    reports.replaceOldReports();
+    reports.invalidateOldReports();
     List<SuiteReport> shardReports = new ArrayList<>();
     for (Path shard : shardFolders) {
       CiReportFolder ciFolder = new CiReportFolder(shard);

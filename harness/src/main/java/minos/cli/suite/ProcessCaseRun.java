@@ -77,7 +77,7 @@ final class ProcessCaseRun implements CaseRun {
 
   /** Sends two signals: on the second one the run removes its containers and ends. */
   @Override
-  public void abandon() {
+  public void abortAndRemoveCluster() {
     stop();
     stop();
   }

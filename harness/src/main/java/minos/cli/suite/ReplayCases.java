@@ -174,7 +174,7 @@ record ReplayCases(
         .withStoreName(finding.store())
         .withReplay(Optional.of(new SuiteCase.Replay(finding.fingerprint(), isWeakened)))
         .withVariables(variables(finding, recorded, templateCase))
-        .forNextAttempt(finding.isOpen() ? finding.passedReplays() : 0);
+        .forNextAttempt(finding.isOpen() ? finding.passedReplayCount() : 0);
   }
 
   /**

@@ -260,7 +260,7 @@ public final class SuiteCommand implements Callable<Integer> {
       CaseParser parser,
       @Nullable Knossos knossos)
       throws BadArguments, FileAccessException {
-    reports.replaceOldReports();
+    reports.invalidateOldReports();
     results.prepareFolder(console);
     Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline));
@@ -288,7 +288,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     SuiteReport baseReport =
         resumedFolder.isPresent()
-            ? folder.read().withBudget(Optional.ofNullable(budget))
+            ? folder.read().resumedWithBudget(Optional.ofNullable(budget))
             : emptyReport(request, now);
     SuiteReport initialReport =
         baseReport.with(
@@ -314,7 +314,7 @@ public final class SuiteCommand implements Callable<Integer> {
               runner,
               new SuiteShrinker(runnerConfig, parser, results.folder(), printer),
               findingsFolder);
-      InterruptHandlers.installForSeries(console, execution::interrupt, runner::abandon);
+      InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
       return folder.finish(
           execution.run(initialReport, baselineReport), reports, results.folder(), console);
     });

@@ -148,7 +148,7 @@ final class SuitePrinter {
                       finding.fingerprint(),
                       findingText.title(report),
                       findingText.sparkline(),
-                      findingText.rate(),
+                      findingText.failureRate(),
                       findingText.commitRange(),
                       finding.quarantine().isPresent() ? ", quarantined" : "")));
     }

@@ -172,8 +172,8 @@ final class SuiteRunner {
   }
 
   /** Aborts all runs, before the program ends. Thread-safe. */
-  void abandon() {
-    pool.activeJobs().forEach(activeRun -> activeRun.run().abandon());
+  void abortAllRuns() {
+    pool.activeJobs().forEach(activeRun -> activeRun.run().abortAndRemoveCluster());
   }
 
   private void startCases() throws FileAccessException, BadArguments {
@@ -260,7 +260,7 @@ final class SuiteRunner {
 
   private List<Integer> casesToReplace(int index) {
     SuiteCase testCase = config.cases().get(index);
-    int count = longerRuns.casesToReplace(testCase);
+    int count = longerRuns.countOfCasesToReplace(testCase);
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
       count--;
     }
@@ -379,7 +379,7 @@ final class SuiteRunner {
     if (expiredGracePeriods < GRACE_PERIODS.size()) {
       stop("the budget was used up"); // the second call stops the checks, too
     } else {
-      abandon();
+      abortAllRuns();
     }
   }
 

@@ -28,28 +28,28 @@ final class StatisticsJson {
   static String of(RunReport run) {
     OperationStatistics statistics = run.statistics();
     ObjectNode root = StoredJsonFormat.FIGURES.newObject();
-    root.put("ops", statistics.ops())
+    root.put("ops", statistics.opCount())
         .put("ok", statistics.ok())
         .put("fail", statistics.fail())
         .put("info", statistics.info())
         .put("nanos", statistics.durationNanos())
         .put("rate", statistics.opsPerSecond());
-    putAvailability(root, run.availability().fraction(0, run.end()));
-    root.put("p50Nanos", statistics.overallLatency().p50())
-        .put("p99Nanos", statistics.overallLatency().p99());
+    putAvailability(root, run.availability().servedFraction(0, run.endNanos()));
+    root.put("p50Nanos", statistics.overallLatency().p50Nanos())
+        .put("p99Nanos", statistics.overallLatency().p99Nanos());
     ReplicationStatistics replication = run.replication();
     root.put("okShare", replication.okShare());
-    replication.messages().ifPresent(number -> root.put("messages", number));
+    replication.messageCount().ifPresent(number -> root.put("messages", number));
     replication.messagesPerOperation().ifPresent(number -> root.put("messagesPerOp", number));
     replication
         .visibilityLatency()
         .ifPresent(visibility ->
             root.putObject("stable")
                 .put("elements", visibility.count())
-                .put("p50Nanos", visibility.p50())
-                .put("p95Nanos", visibility.p95())
-                .put("p99Nanos", visibility.p99())
-                .put("maxNanos", visibility.max()));
+                .put("p50Nanos", visibility.p50Nanos())
+                .put("p95Nanos", visibility.p95Nanos())
+                .put("p99Nanos", visibility.p99Nanos())
+                .put("maxNanos", visibility.maxNanos()));
     ObjectNode latencies = root.putObject("latencies");
     statistics
         .latencies()
@@ -57,9 +57,9 @@ final class StatisticsJson {
             latencies
                 .putObject(f)
                 .put("ok", latency.count())
-                .put("p50Nanos", latency.p50())
-                .put("p99Nanos", latency.p99())
-                .put("maxNanos", latency.max()));
+                .put("p50Nanos", latency.p50Nanos())
+                .put("p99Nanos", latency.p99Nanos())
+                .put("maxNanos", latency.maxNanos()));
     ArrayNode faults = root.putArray("faults");
     run.faultPeriods()
         .forEach(

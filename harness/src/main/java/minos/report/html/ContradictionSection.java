@@ -115,7 +115,9 @@ final class ContradictionSection {
     }
     markup.textTag("td", formatSeconds(span.startTime()), "class", "number");
     String end =
-        span.latestEffectTime() == Long.MAX_VALUE ? "open" : formatSeconds(span.latestEffectTime());
+        span.latestEffectNanos() == Long.MAX_VALUE
+            ? "open"
+            : formatSeconds(span.latestEffectNanos());
     // On narrow screens, a row becomes a sentence, with data-before as each value's prefix.
     markup.textTag("td", end, "class", "number", "data-before", "to");
     markup.textTag("td", span.process(), "class", "number", "data-before", "process");

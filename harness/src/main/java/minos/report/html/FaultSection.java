@@ -44,7 +44,7 @@ final class FaultSection {
         "Effective: it hit what it was aimed at. Observed: a change was acknowledged before it,"
             + " each side was asked during it, and a changed object was read after it. Available:"
             + " share of 250 ms intervals with pending operations in which at least one succeeded; "
-            + FaultImpact.percent(run.availability().fraction(0, run.end()))
+            + FaultImpact.percent(run.availability().servedFraction(0, run.endNanos()))
             + " over the whole run.");
   }
 

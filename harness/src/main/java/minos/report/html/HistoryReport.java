@@ -57,7 +57,7 @@ public record HistoryReport(
             /* faultPeriods= */ List.of(),
             /* nodes= */ List.of(),
             /* clientCount= */ 0,
-            /* failingSince= */ OptionalLong.empty());
+            /* failingSinceNanos= */ OptionalLong.empty());
     List<String> reasons =
         CheckReportText.reasons(summary.verdict(), Optional.of(history), timeline::formatWithTimes);
     return new HistoryReport(

@@ -54,7 +54,7 @@ public final class HtmlReport {
     if (offsets.isEmpty()) {
       return;
     }
-    TimeAxis axis = TimeAxis.linear(0, run.end());
+    TimeAxis axis = TimeAxis.linear(0, run.endNanos());
     markup.textTag("h2", "Clocks");
     markup.open("div", "class", "scroll");
     new ClockChart(offsets, run.faultPeriods(), axis).draw(markup);
@@ -73,7 +73,8 @@ public final class HtmlReport {
         .latencies()
         .forEach((f, latency) -> {
           markup.open("tr").textTag("td", f).textTag("td", latency.count(), "class", "number");
-          for (long nanos : new long[] {latency.p50(), latency.p99(), latency.max()}) {
+          for (long nanos :
+              new long[] {latency.p50Nanos(), latency.p99Nanos(), latency.maxNanos()}) {
             markup.textTag("td", Durations.readable(nanos), "class", "number");
           }
           markup.close();

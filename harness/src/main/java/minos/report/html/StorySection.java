@@ -34,17 +34,18 @@ final class StorySection {
     for (int row = 0; row < events.size(); row++) {
       Story.Event event = events.get(row);
       markup.open("tr", "class", event.kind().name().toLowerCase(Locale.ROOT));
-      markup.textTag("td", formatSeconds(event.nanos()), "class", "number");
+      markup.textTag("td", formatSeconds(event.timeNanos()), "class", "number");
       markup.textTag(
           "td",
           event.description()
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
-      long nextEventNanos = row + 1 < events.size() ? events.get(row + 1).nanos() : event.nanos();
+      long nextEventNanos =
+          row + 1 < events.size() ? events.get(row + 1).timeNanos() : event.timeNanos();
       for (int column = 0; column < story.nodes().size(); column++) {
         String state = event.states().get(column);
         String cssClasses = state.replace(",", "");
         markup.open("td", "class", cssClasses).textTag("b", state);
-        writeLogLines(markup, run, story.nodes().get(column), event.nanos(), nextEventNanos);
+        writeLogLines(markup, run, story.nodes().get(column), event.timeNanos(), nextEventNanos);
         markup.close();
       }
       markup.close();

@@ -37,7 +37,7 @@ final class VerdictSection {
     markup.text(VerdictLine.details(run)).close();
     run.mainReasons().forEach(reason -> markup.textTag("p", reason));
     run.info().knownBug().ifPresent(bug -> writeKnownBug(markup, bug));
-    run.info().shrunk().ifPresent(shrinkNote -> markup.textTag("p", shrinkNote));
+    run.info().withShrinkNote().ifPresent(shrinkNote -> markup.textTag("p", shrinkNote));
     run.contradiction()
         .ifPresent(it -> writeAnomaly(markup, it.anomaly(), run.context().earlierOccurrences()));
     if (!run.doubts().isEmpty()) {
@@ -51,7 +51,7 @@ final class VerdictSection {
     if (!tested.isEmpty()) {
       markup.textTag("p", "Tested: " + String.join(". ", tested));
     }
-    List<String> notTested = CoverageText.notTested(run);
+    List<String> notTested = CoverageText.notTestedLines(run);
     if (!notTested.isEmpty()) {
       markup.textTag("p", "Not tested:").open("ul");
       notTested.forEach(entry -> markup.textTag("li", entry));
@@ -66,7 +66,7 @@ final class VerdictSection {
                 run.test().deployment().world().label(),
                 Durations.readable(run.finished().checkNanos()),
                 run.verdict().checker(),
-                run.secondOpinion().map("; "::concat).orElse("")),
+                run.knossosOpinion().map("; "::concat).orElse("")),
         "class",
         "quiet");
     markup.close();
@@ -143,7 +143,7 @@ final class VerdictSection {
     if (canShrink(run)) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
-    Optional<String> traceCommand = StoreFailureTrace.command(run);
+    Optional<String> traceCommand = StoreFailureTrace.showLogsCommand(run);
     if (traceCommand.isEmpty() && run.outcome().validity() == Validity.INVALID) {
       traceCommand = Optional.of(MinosCommandName.get() + " trace " + folder);
     }

@@ -44,21 +44,22 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
         TracedNodeEvent.extractFrom(
             LeadershipReader.read(finished.folder(), finished.info(), finished.history()));
     List<NodeStates> nodes =
-        NodeStates.of(names, finished.faults(), leadership, run.spans(), run.end()).stream()
+        NodeStates.of(names, finished.faults(), leadership, run.spans(), run.endNanos()).stream()
             .map(node ->
-                node.withCrashes(run.outcome().findingsOf(RunCheck.NODES), run.spans(), run.end()))
+                node.withCrashes(
+                    run.outcome().findingsOf(RunCheck.NODES), run.spans(), run.endNanos()))
             .toList();
     if (run.outcome().validity() == Validity.VALID) {
       return new NodeActivity(nodes, /* log= */ List.of(), /* omittedLines= */ 0);
     }
     OptionalLong storeFailureNanos = StoreFailureTrace.startNanos(run);
-    long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
-    long leadUpStartNanos = run.contradiction().map(Story::startNanos).orElse(run.end());
+    long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.endNanos());
+    long leadUpStartNanos = run.contradiction().map(Story::startNanos).orElse(run.endNanos());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         storeFailureNanos.isPresent()
             ? logs.linesBetween(
-                storeFailureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
+                storeFailureNanos.getAsLong() - MARGIN_NANOS, run.endNanos() + MARGIN_NANOS)
             : logs.linesBetween(
                 Math.max(leadUpStartNanos - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
                 detectedNanos + MARGIN_NANOS);

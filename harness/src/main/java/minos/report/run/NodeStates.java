@@ -43,10 +43,10 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   /**
    * A period in which a node was in one state.
    *
-   * @param from the start; like {@code to}, in nanoseconds since the run began
+   * @param fromNanos the start; like {@code toNanos}, in nanoseconds since the run began
    * @param description a description such as {@code n1 leads term 3}
    */
-  public record StatePeriod(State state, long from, long to, String description) {}
+  public record StatePeriod(State state, long fromNanos, long toNanos, String description) {}
 
   /**
    * Derives the states of each node.
@@ -98,7 +98,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   String describeAt(long nanos) {
     Set<State> states =
         periods.stream()
-            .filter(period -> period.from() <= nanos && nanos < period.to())
+            .filter(period -> period.fromNanos() <= nanos && nanos < period.toNanos())
             .map(StatePeriod::state)
             .collect(Collectors.toSet());
     if (states.contains(State.DOWN)) {
@@ -121,15 +121,16 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     boolean isDown = period.state() == State.DOWN;
     long to =
         spans.stream()
-            .filter(span -> span.startTime() > period.from() && span.startTime() < period.to())
+            .filter(span ->
+                span.startTime() > period.fromNanos() && span.startTime() < period.toNanos())
             .filter(span -> span.outcome() == Op.Type.OK && span.node().equals(node))
             // A node that is down refuses requests, so it was up when this one was sent. A paused
             // node only delays them, so only the response proves that it resumed.
-            .mapToLong(
-                span -> isDown ? span.startTime() : Math.min(span.latestEffectTime(), period.to()))
+            .mapToLong(span ->
+                isDown ? span.startTime() : Math.min(span.latestEffectNanos(), period.toNanos()))
             .min()
-            .orElse(period.to());
-    return new StatePeriod(period.state(), period.from(), to, period.description());
+            .orElse(period.toNanos());
+    return new StatePeriod(period.state(), period.fromNanos(), to, period.description());
   }
 
   /** The period in which a fault made a node unavailable; empty if it did not. */
@@ -169,14 +170,15 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   private static StatePeriod endWhenDown(StatePeriod leadership, List<StatePeriod> outages) {
     long to =
         outages.stream()
-            .filter(period -> period.state() == State.DOWN && period.from() >= leadership.from())
-            .mapToLong(StatePeriod::from)
+            .filter(period ->
+                period.state() == State.DOWN && period.fromNanos() >= leadership.fromNanos())
+            .mapToLong(StatePeriod::fromNanos)
             .min()
-            .orElse(leadership.to());
+            .orElse(leadership.toNanos());
     return new StatePeriod(
         leadership.state(),
-        leadership.from(),
-        Math.min(to, leadership.to()),
+        leadership.fromNanos(),
+        Math.min(to, leadership.toNanos()),
         leadership.description());
   }
 

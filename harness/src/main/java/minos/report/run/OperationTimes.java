@@ -48,7 +48,7 @@ public record OperationTimes(List<OperationSpan> spans) {
           .forEach(span -> spans.putIfAbsent(span.index(), span));
     }
     Set<String> times = new HashSet<>();
-    spans.values().forEach(span -> times.add(formatSeconds(span.waitedUntil())));
+    spans.values().forEach(span -> times.add(formatSeconds(span.waitEndNanos())));
     boolean areDistinctAndNonZero =
         times.size() == spans.size() && !times.contains(formatSeconds(0));
     return areDistinctAndNonZero

@@ -178,7 +178,7 @@ public record RunReport(
   }
 
   /** Whether Knossos agrees, as text; empty if it did not run. */
-  public Optional<String> secondOpinion() {
+  public Optional<String> knossosOpinion() {
     return SecondOpinion.findIn(verdict()).map(opinion -> opinion.comparison().description());
   }
 
@@ -216,7 +216,7 @@ public record RunReport(
   }
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
-  public long end() {
+  public long endNanos() {
     return timeline().endNanos();
   }
 }

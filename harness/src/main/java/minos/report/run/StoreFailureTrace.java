@@ -20,7 +20,7 @@ public final class StoreFailureTrace {
   private StoreFailureTrace() {}
 
   /** The command that shows the servers' logs; empty if there is no such failure. */
-  public static Optional<String> command(RunReport run) {
+  public static Optional<String> showLogsCommand(RunReport run) {
     long startSeconds = Duration.ofNanos(startNanos(run).orElse(0)).toSeconds();
     String fromOption =
         startSeconds == 0 ? "" : " --from " + Durations.label(Duration.ofSeconds(startSeconds));
@@ -71,7 +71,7 @@ public final class StoreFailureTrace {
   private static OptionalLong lastOkNanos(Stream<OperationSpan> spans) {
     return spans
         .filter(span -> span.outcome() == Op.Type.OK)
-        .mapToLong(OperationSpan::latestEffectTime)
+        .mapToLong(OperationSpan::latestEffectNanos)
         .max();
   }
 }

@@ -44,7 +44,7 @@ public record Story(
    *
    * @param states the state of each node just after the event, such as {@code leads, cut off}
    */
-  public record Event(long nanos, Kind kind, String description, List<String> states) {}
+  public record Event(long timeNanos, Kind kind, String description, List<String> states) {}
 
   /** The time of the earliest event to include for a contradiction. */
   static long startNanos(Contradiction contradiction) {
@@ -62,18 +62,18 @@ public record Story(
 
   public static Story of(Timeline timeline, int eventsMax) {
     Optional<Contradiction> contradiction = timeline.contradiction();
-    if (contradiction.isEmpty() && timeline.failingSince().isEmpty()) {
+    if (contradiction.isEmpty() && timeline.failingSinceNanos().isEmpty()) {
       return EMPTY;
     }
     // Matters only for a failure without a contradiction, such as a crash.
-    long failureNanos = timeline.failingSince().orElse(0);
+    long failureNanos = timeline.failingSinceNanos().orElse(0);
     long start = contradiction.map(Story::startNanos).orElse(failureNanos - DAMAGE_DELAY_NANOS);
     long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + DAMAGE_DELAY_NANOS);
     List<Event> candidates = new ArrayList<>();
     List<String> powerLossNotes = new ArrayList<>();
     Consumer<Event> addIfInRange =
         event -> {
-          if (event.nanos() >= start && event.nanos() <= end) {
+          if (event.timeNanos() >= start && event.timeNanos() <= end) {
             candidates.add(event);
           }
         };
@@ -92,21 +92,21 @@ public record Story(
         .filter(period -> period.state() == NodeStates.State.LEADS)
         .forEach(period ->
             addIfInRange.accept(
-                event(timeline, period.from(), Kind.ELECTION, period.description())));
+                event(timeline, period.fromNanos(), Kind.ELECTION, period.description())));
     List<Event> operations =
         contradiction.map(it -> operationEvents(timeline, it)).orElse(List.of());
     ToLongFunction<Event> distanceToFailure =
         event ->
             operations.stream()
-                .mapToLong(it -> Math.abs(it.nanos() - event.nanos()))
+                .mapToLong(it -> Math.abs(it.timeNanos() - event.timeNanos()))
                 .min()
-                .orElse(Math.abs(failureNanos - event.nanos()));
+                .orElse(Math.abs(failureNanos - event.timeNanos()));
     List<Event> kept =
         Stream.concat(
                 operations.stream(),
                 candidates.stream().sorted(Comparator.comparingLong(distanceToFailure)))
             .limit(eventsMax)
-            .sorted(Comparator.comparingLong(Event::nanos))
+            .sorted(Comparator.comparingLong(Event::timeNanos))
             .toList();
     return new Story(
         timeline.nodes().stream().map(NodeStates::node).toList(),

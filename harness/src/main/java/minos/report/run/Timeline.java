@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the states of each node
  * @param clientCount the number of clients, or 0 if unknown; after an unknown outcome, process p
  *     continues as process p + clientCount
- * @param failingSince the start of a failure other than a consistency violation, such as a crash
+ * @param failingSinceNanos the start of a failure other than a consistency violation, such as a
+ *     crash
  */
 public record Timeline(
     List<OperationSpan> spans,
@@ -29,7 +30,7 @@ public record Timeline(
     List<FaultPeriod> faultPeriods,
     List<NodeStates> nodes,
     int clientCount,
-    OptionalLong failingSince) {
+    OptionalLong failingSinceNanos) {
 
   /**
    * The time at which the last operation or fault ended, in nanoseconds since the run began; at

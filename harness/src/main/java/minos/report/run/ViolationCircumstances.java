@@ -71,18 +71,20 @@ public final class ViolationCircumstances {
     Map<String, StatePeriod> lastLeaderships = new HashMap<>();
     nodes.forEach(states ->
         states.periods().stream()
-            .filter(period -> period.state() == NodeStates.State.LEADS && period.from() <= nanos)
-            .max(Comparator.comparingLong(StatePeriod::from))
+            .filter(
+                period -> period.state() == NodeStates.State.LEADS && period.fromNanos() <= nanos)
+            .max(Comparator.comparingLong(StatePeriod::fromNanos))
             .ifPresent(period -> lastLeaderships.put(states.node(), period)));
     if (lastLeaderships.isEmpty()) {
       return Optional.empty();
     }
     StatePeriod leadership = lastLeaderships.get(node);
-    if (leadership == null || leadership.to() < nanos) {
+    if (leadership == null || leadership.toNanos() < nanos) {
       return Optional.of("a follower");
     }
     boolean hasNewerLeader =
-        lastLeaderships.values().stream().anyMatch(other -> other.from() > leadership.from());
+        lastLeaderships.values().stream()
+            .anyMatch(other -> other.fromNanos() > leadership.fromNanos());
     return Optional.of(hasNewerLeader ? "a deposed leader" : "the leader");
   }
 }

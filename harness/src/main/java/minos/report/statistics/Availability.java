@@ -43,7 +43,7 @@ public final class Availability {
     this.faults = faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList();
     List<OperationSpan> ok = spans.stream().filter(span -> span.outcome() == Op.Type.OK).toList();
     okStarts = ok.stream().mapToLong(OperationSpan::startTime).toArray();
-    okEnds = ok.stream().mapToLong(OperationSpan::latestEffectTime).toArray();
+    okEnds = ok.stream().mapToLong(OperationSpan::latestEffectNanos).toArray();
     earliestEndFrom = Arrays.copyOf(okEnds, okEnds.length);
     for (int i = earliestEndFrom.length - 2; i >= 0; i--) {
       earliestEndFrom[i] = Math.min(earliestEndFrom[i], earliestEndFrom[i + 1]);
@@ -71,7 +71,8 @@ public final class Availability {
         firstAfterHeal < okStarts.length
             ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEndFrom[firstAfterHeal]))
             : OptionalLong.empty();
-    return new FaultImpact(okCountDuringFault, nanosToFirstOk, fraction(fault.from(), fault.to()));
+    return new FaultImpact(
+        okCountDuringFault, nanosToFirstOk, servedFraction(fault.from(), fault.to()));
   }
 
   /** The time within a period during which no fault was active. */
@@ -92,7 +93,7 @@ public final class Availability {
    *
    * @return empty if no operation was pending
    */
-  public OptionalDouble fraction(long from, long to) {
+  public OptionalDouble servedFraction(long from, long to) {
     int busyCount = 0;
     int servedCount = 0;
     long lastSlice = Math.min(to / sliceNanos, busySlices.length - 1L);

@@ -63,14 +63,14 @@ final class ElementVisibilityLatency {
       if (span.outcome() == Op.Type.OK
           && ADD_FUNCTIONS.contains(span.invocation().f())
           && element != null) {
-        knownAtNanos.merge(element, span.latestEffectTime(), Math::min);
+        knownAtNanos.merge(element, span.latestEffectNanos(), Math::min);
       }
     }
     for (OperationSpan read : reads) {
       returnedLists(read)
           .forEach(list ->
               list.forEach(
-                  element -> knownAtNanos.merge(element, read.latestEffectTime(), Math::min)));
+                  element -> knownAtNanos.merge(element, read.latestEffectNanos(), Math::min)));
     }
     return knownAtNanos;
   }

@@ -11,7 +11,7 @@ import minos.time.Durations;
  * @param okDuring the number of operations that began and succeeded during the fault
  * @param nanosToFirstOk the time from healing until a new operation succeeded, excluding time under
  *     other faults; empty if none did
- * @param availability the {@link Availability#fraction} during the fault
+ * @param availability the {@link Availability#servedFraction} during the fault
  */
 public record FaultImpact(long okDuring, OptionalLong nanosToFirstOk, OptionalDouble availability) {
 

@@ -34,7 +34,7 @@ public record OperationStatistics(
       if (span.outcome() == Op.Type.OK) {
         okLatencies
             .computeIfAbsent(span.invocation().f(), f -> new ArrayList<>())
-            .add(span.latency());
+            .add(span.latencyNanos());
       }
     }
     Map<String, Percentiles> latencies = new TreeMap<>();
@@ -48,12 +48,12 @@ public record OperationStatistics(
         latencies);
   }
 
-  public long ops() {
+  public long opCount() {
     return ok + fail + info;
   }
 
   /** Operations per second, whatever their outcome. */
   public double opsPerSecond() {
-    return durationNanos == 0 ? 0 : ops() * 1e9 / durationNanos;
+    return durationNanos == 0 ? 0 : opCount() * 1e9 / durationNanos;
   }
 }

@@ -3,7 +3,7 @@ package minos.report.statistics;
 import java.util.List;
 
 /** The distribution of some latencies, in nanoseconds; all 0 if there are none. */
-public record Percentiles(int count, long p50, long p95, long p99, long max) {
+public record Percentiles(int count, long p50Nanos, long p95Nanos, long p99Nanos, long maxNanos) {
   static Percentiles of(List<Long> nanos) {
     long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
     return new Percentiles(

@@ -16,13 +16,13 @@ import minos.time.Durations;
  * an element.
  *
  * @param okShare the share of the operations that succeeded
- * @param messages the number of messages between nodes; empty if unknown
+ * @param messageCount the number of messages between nodes; empty if unknown
  * @param messagesPerOperation the average number of these messages per operation
  * @param visibilityLatency how long it takes until every read finds an added element
  */
 public record ReplicationStatistics(
     double okShare,
-    OptionalLong messages,
+    OptionalLong messageCount,
     OptionalDouble messagesPerOperation,
     Optional<Percentiles> visibilityLatency) {
   private static final double PERCENT = 100;
@@ -31,11 +31,11 @@ public record ReplicationStatistics(
       RunInfo info, OperationStatistics operations, List<OperationSpan> spans) {
     OptionalLong messages = info.messageCount();
     return new ReplicationStatistics(
-        operations.ops() == 0 ? 0 : (double) operations.ok() / operations.ops(),
+        operations.opCount() == 0 ? 0 : (double) operations.ok() / operations.opCount(),
         messages,
-        messages.isEmpty() || operations.ops() == 0
+        messages.isEmpty() || operations.opCount() == 0
             ? OptionalDouble.empty()
-            : OptionalDouble.of((double) messages.getAsLong() / operations.ops()),
+            : OptionalDouble.of((double) messages.getAsLong() / operations.opCount()),
         ElementVisibilityLatency.measure(spans));
   }
 
@@ -58,10 +58,10 @@ public record ReplicationStatistics(
             "%,d elements; time until every read finds an element: p50 %s, p95 %s, p99 %s, max %s"
                 .formatted(
                     latency.count(),
-                    Durations.readable(latency.p50()),
-                    Durations.readable(latency.p95()),
-                    Durations.readable(latency.p99()),
-                    Durations.readable(latency.max()))));
+                    Durations.readable(latency.p50Nanos()),
+                    Durations.readable(latency.p95Nanos()),
+                    Durations.readable(latency.p99Nanos()),
+                    Durations.readable(latency.maxNanos()))));
     return lines;
   }
 }

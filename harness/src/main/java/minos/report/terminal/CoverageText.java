@@ -71,7 +71,7 @@ public final class CoverageText {
    * Lists what the run did not test. Empty if the run has a finding, since such gaps matter only if
    * it passed.
    */
-  public static List<String> notTested(RunReport run) {
+  public static List<String> notTestedLines(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return run.outcome().findings().isEmpty()
         ? NotTestedText.briefLines(entries, "verdict.json")

@@ -34,7 +34,12 @@ public final class StatisticsText {
     statistics
         .latencies()
         .forEach((f, latency) ->
-            line.add(f + " p50 " + readable(latency.p50()) + ", p99 " + readable(latency.p99())));
+            line.add(
+                f
+                    + " p50 "
+                    + readable(latency.p50Nanos())
+                    + ", p99 "
+                    + readable(latency.p99Nanos())));
     return line.toString();
   }
 

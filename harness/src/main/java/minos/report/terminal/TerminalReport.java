@@ -71,7 +71,7 @@ public final class TerminalReport {
     lines.addAll(labelled("also", run.doubts(), columns));
     run.missedFlawNote()
         .ifPresent(message -> lines.addAll(labelled("flaw", List.of(message), columns)));
-    run.secondOpinion()
+    run.knossosOpinion()
         .ifPresent(message -> lines.addAll(labelled("checker", List.of(message), columns)));
     lines.addAll(isVerbose ? verboseStatistics(run, columns) : briefStatistics(run, columns));
     lines.addAll(folderAndCommands(run, repeatCommand));
@@ -114,7 +114,7 @@ public final class TerminalReport {
    */
   private static Optional<String> nextCommand(RunReport run) {
     String minos = MinosCommandName.get();
-    if (!run.outcome().findings().isEmpty() && run.info().shrunk().isEmpty()) {
+    if (!run.outcome().findings().isEmpty() && run.info().withShrinkNote().isEmpty()) {
       return Optional.of(minos + " shrink " + ShellText.quote(run.folder()));
     }
     Deployment deployment = run.test().deployment();
@@ -144,7 +144,7 @@ public final class TerminalReport {
     }
     lines.addAll(labelled("faults", StatisticsText.faults(run), columns));
     lines.addAll(labelled("tested", CoverageText.testedLines(run), columns));
-    lines.addAll(notTested("not tested", CoverageText.notTested(run), columns));
+    lines.addAll(notTested("not tested", CoverageText.notTestedLines(run), columns));
     return lines;
   }
 
@@ -177,7 +177,8 @@ public final class TerminalReport {
         new ArrayList<>(labelled("folder", List.of(run.folder()), UNLIMITED_WIDTH));
     lines.addAll(labelled("repeat", repeatCommand.stream().toList(), UNLIMITED_WIDTH));
     lines.addAll(
-        labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNLIMITED_WIDTH));
+        labelled(
+            "logs", StoreFailureTrace.showLogsCommand(run).stream().toList(), UNLIMITED_WIDTH));
     return lines;
   }
 
@@ -253,7 +254,7 @@ public final class TerminalReport {
           Paint.harmless(event.description())
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
       rows.add(
-          Stream.of(List.of(formatSeconds(event.nanos())), event.states(), List.of(description))
+          Stream.of(List.of(formatSeconds(event.timeNanos())), event.states(), List.of(description))
               .flatMap(List::stream)
               .toList());
     }

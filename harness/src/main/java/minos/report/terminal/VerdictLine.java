@@ -77,7 +77,7 @@ public final class VerdictLine {
    * verdict, from the online checker.
    */
   private static boolean isHistoryTooLong(RunReport run) {
-    return run.statistics().ops() == 0 && run.outcome().validity() != Validity.UNKNOWN;
+    return run.statistics().opCount() == 0 && run.outcome().validity() != Validity.UNKNOWN;
   }
 
   /**

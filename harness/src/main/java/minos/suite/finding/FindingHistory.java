@@ -59,7 +59,7 @@ public record FindingHistory(List<Entry> nights) {
   }
 
   /** The latest night in which the finding was declared gone. */
-  public Optional<Night> lastGoneNight() {
+  public Optional<Night> lastNightDeclaredGone() {
     return nights.reversed().stream()
         .filter(it -> it.status() == FindingStatus.GONE)
         .findFirst()

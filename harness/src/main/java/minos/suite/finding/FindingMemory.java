@@ -19,7 +19,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   private static final double FALSE_GOOD_COMMIT_RISK = 0.1;
 
   /** Removes a night's counts, so that a resumed or re-merged night counts only once. */
-  public FindingMemory without(Night night) {
+  public FindingMemory withoutNight(Night night) {
     return new FindingMemory(
         findings.stream().map(it -> it.with(it.history().without(night))).toList(),
         passedRuns.stream().filter(it -> !it.night().started().equals(night.started())).toList());
@@ -33,7 +33,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
     return findings.stream().filter(it -> it.fingerprint().equals(fingerprint)).findFirst();
   }
 
-  public FindingMemory plus(PassedRuns tonight) {
+  public FindingMemory withPassedRuns(PassedRuns tonight) {
     Stream<PassedRuns> otherStoreRuns =
         passedRuns.stream().filter(it -> !it.store().equals(tonight.store()));
     List<PassedRuns> sameStoreRuns = Night.appendAndTrim(passedRunsOf(tonight.store()), tonight);
@@ -51,7 +51,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
     Optional<Night> lastGoneNight =
         finding
             .history()
-            .lastGoneNight()
+            .lastNightDeclaredGone()
             .filter(it -> it.started().isBefore(firstFailingNight.started()));
     List<PassedRuns> nights = passedRunsOf(finding.store());
     long passesNeeded = finding.caseFailureRate().passesToRuleOut(FALSE_GOOD_COMMIT_RISK);

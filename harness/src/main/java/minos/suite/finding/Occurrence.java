@@ -84,7 +84,7 @@ public record Occurrence(
   }
 
   /** How often the scenario failed during shrinking. */
-  public FailureRate scenarioRate() {
+  public FailureRate scenarioFailureRate() {
     return scenario.map(it -> new FailureRate(it.failedRuns(), it.runs())).orElse(FailureRate.NONE);
   }
 

@@ -57,11 +57,12 @@ public record TrackedFinding(
 
   /** How many more replays must pass before the finding counts as gone. */
   public long replaysUntilGone() {
-    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK) - passedReplays();
+    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
+        - passedReplayCount();
   }
 
   /** The number of replays that have passed since the last failure. */
-  public int passedReplays() {
+  public int passedReplayCount() {
     return history.sinceLastFailure().sum(Entry::replays).runs();
   }
 
@@ -77,7 +78,7 @@ public record TrackedFinding(
    */
   public boolean isRuledOut() {
     FindingHistory passedNights = history.sinceLastFailure();
-    if (isReproducible() && passedReplays() > 0) {
+    if (isReproducible() && passedReplayCount() > 0) {
       return replaysUntilGone() <= 0;
     }
     int passedCaseRuns = passedNights.sum(Entry::regularRuns).runs();
@@ -88,7 +89,7 @@ public record TrackedFinding(
   }
 
   private FailureRate replayFailureRate() {
-    return sampleOccurrence.scenarioRate().plus(history.failingPeriod().sum(Entry::replays));
+    return sampleOccurrence.scenarioFailureRate().plus(history.failingPeriod().sum(Entry::replays));
   }
 
   public TrackedFinding with(FindingHistory other) {

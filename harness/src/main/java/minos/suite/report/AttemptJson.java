@@ -80,7 +80,7 @@ public final class AttemptJson {
               .occurrences()
               .forEach(it -> FindingJson.writeFields(node.withArray(OCCURRENCES).addObject(), it));
         });
-    attempt.secondOpinion().ifPresent(comparison -> node.put(KNOSSOS_OPINION, comparison));
+    attempt.knossosOpinion().ifPresent(comparison -> node.put(KNOSSOS_OPINION, comparison));
     CaseRunResult.Metrics metrics = attempt.metrics();
     node.put("wallMillis", attempt.times().wallTime().toMillis())
         .put("checkMillis", attempt.times().checkTime().toMillis())

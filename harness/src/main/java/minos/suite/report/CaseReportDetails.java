@@ -33,7 +33,7 @@ final class CaseReportDetails {
         });
     report
         .lastAttempt()
-        .flatMap(CaseRunResult::secondOpinion)
+        .flatMap(CaseRunResult::knossosOpinion)
         .ifPresent(comparison -> facts.put("knossos", comparison));
     return facts;
   }

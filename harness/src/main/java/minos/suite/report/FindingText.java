@@ -73,7 +73,7 @@ public record FindingText(TrackedFinding finding) {
   /**
    * Formats the failure rate in the latest night, or since the last failure if the finding is gone.
    */
-  public String rate() {
+  public String failureRate() {
     FindingHistory history = finding.history();
     FailureRate rate =
         finding.isOpen()

@@ -129,7 +129,7 @@ public final class HtmlSummary {
         "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s,"
             + " %s <code class=\"soft\">%s</code></p>\n",
         findingText.sparkline(),
-        findingText.rate(),
+        findingText.failureRate(),
         findingText.commitRange(),
         "[" + finding.fingerprint() + "]");
     finding.quarantine().ifPresent(description -> add("<p class=\"soft\">%s</p>\n", description));

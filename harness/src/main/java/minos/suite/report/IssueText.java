@@ -41,7 +41,7 @@ public final class IssueText {
                 finding.span().first().date(),
                 finding.span().last().date(),
                 knowsCommit ? "; " + text.commitRange() : "",
-                text.rate(),
+                text.failureRate(),
                 text.sparkline()));
     finding
         .sampleOccurrence()
@@ -52,7 +52,7 @@ public final class IssueText {
                 .append(
                     scenario.failedRuns() > 0
                         ? "This scenario failed in "
-                            + finding.sampleOccurrence().scenarioRate().describe()
+                            + finding.sampleOccurrence().scenarioFailureRate().describe()
                         : "The failed run could not be shrunk yet, and may pass when it is"
                             + " repeated")
                 .append(":\n\n")

@@ -98,7 +98,7 @@ public final class MarkdownSummary {
             finding.fingerprint(),
             code(truncate(findingText.title(report))),
             code(findingText.sparkline()),
-            findingText.rate(),
+            findingText.failureRate(),
             escape(findingText.commitRange()),
             nextSteps);
   }

@@ -55,7 +55,7 @@ public final class FindingMatcher {
    */
   public FindingMatcher(FindingMemory pastFindings, SuiteReport report) {
     // A resumed or re-merged night must not see its own counts as past ones.
-    this.pastFindings = pastFindings.without(report.night());
+    this.pastFindings = pastFindings.withoutNight(report.night());
     this.quarantines = report.findingSummary().quarantine();
     this.today = report.night().date();
     pastFindings.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
@@ -197,7 +197,7 @@ public final class FindingMatcher {
    */
   private boolean failedToReproduce(Occurrence provisional) {
     FailureRate rate =
-        shrunkOccurrences.getOrDefault(provisional.key(), provisional).scenarioRate();
+        shrunkOccurrences.getOrDefault(provisional.key(), provisional).scenarioFailureRate();
     return rate.failed() == 0 && rate.runs() > 0;
   }
 

@@ -48,7 +48,7 @@ public final class Triage {
   private Triage(FindingMemory memory, SuiteReport report) {
     this.report = report;
     this.tonight = report.night();
-    this.previousMemory = memory.without(tonight);
+    this.previousMemory = memory.withoutNight(tonight);
     this.matcher = new FindingMatcher(memory, report);
     for (CaseReport caseReport : report.cases()) {
       SuiteCase testCase = caseReport.testCase();
@@ -97,7 +97,7 @@ public final class Triage {
     allFindings.addAll(tonightsFindings);
     FindingMemory updatedMemory = new FindingMemory(allFindings, previousMemory.passedRuns());
     for (String store : report.stores()) {
-      updatedMemory = updatedMemory.plus(passedRuns(store));
+      updatedMemory = updatedMemory.withPassedRuns(passedRuns(store));
     }
     FindingSummary summary =
         new FindingSummary(
@@ -200,10 +200,11 @@ public final class Triage {
             .map(Failure::occurrence)
             .max(
                 Comparator.comparing((Occurrence it) -> it.key().equals(key))
-                    .thenComparingInt(it -> it.scenarioRate().failed())
+                    .thenComparingInt(it -> it.scenarioFailureRate().failed())
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
-    boolean hasReproducibleScenario = best.key().equals(key) && best.scenarioRate().failed() > 0;
+    boolean hasReproducibleScenario =
+        best.key().equals(key) && best.scenarioFailureRate().failed() > 0;
     Optional<Occurrence> stored = previousMemory.find(key).map(TrackedFinding::sampleOccurrence);
     if (!hasReproducibleScenario && stored.isPresent() && stored.get().scenario().isPresent()) {
       return stored.get();

@@ -93,7 +93,7 @@ class CheckThreadsTest {
 
   private static void write(HistoryShape shape, Path file) throws IOException {
     List<Op> ops = new ArrayList<>();
-    HardHistoryGenerator.record(shape, ops::add);
+    HardHistoryGenerator.streamTo(shape, ops::add);
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       JsonLines.write(ops, out);
     }

@@ -94,7 +94,7 @@ class HtmlReportTest {
 
     assertTrue(html.contains("<p>Faults: 2 requested, 1 proven, 2 healed, active for "), html);
     ZoomWindow window = ZoomWindow.of(run.timeline());
-    assertTrue(window.from() < kill.to() && kill.to() < window.to(), window::toString);
+    assertTrue(window.fromNanos() < kill.to() && kill.to() < window.toNanos(), window::toString);
   }
 
   private static List<String> headings(String html) {

@@ -31,9 +31,9 @@ class AvailabilityTest {
 
     Availability progress = progress();
 
-    assertEquals(OptionalDouble.of(0.25), progress.fraction(0, 999 * MILLI));
-    assertEquals(OptionalDouble.of(1.0), progress.fraction(0, 249 * MILLI));
-    assertEquals(OptionalDouble.of(0.0), progress.fraction(250 * MILLI, 999 * MILLI));
+    assertEquals(OptionalDouble.of(0.25), progress.servedFraction(0, 999 * MILLI));
+    assertEquals(OptionalDouble.of(1.0), progress.servedFraction(0, 249 * MILLI));
+    assertEquals(OptionalDouble.of(0.0), progress.servedFraction(250 * MILLI, 999 * MILLI));
   }
 
   @Test
@@ -41,8 +41,8 @@ class AvailabilityTest {
     add(0, 10, Op.Type.OK);
     add(5_000, 5_010, Op.Type.OK);
 
-    assertEquals(OptionalDouble.empty(), progress().fraction(1_000 * MILLI, 2_000 * MILLI));
-    assertEquals(OptionalDouble.of(1.0), progress().fraction(0, 6_000 * MILLI));
+    assertEquals(OptionalDouble.empty(), progress().servedFraction(1_000 * MILLI, 2_000 * MILLI));
+    assertEquals(OptionalDouble.of(1.0), progress().servedFraction(0, 6_000 * MILLI));
     assertEquals("> 99 %", FaultImpact.percent(OptionalDouble.of(0.999)));
   }
 

@@ -149,7 +149,7 @@ class TriageTest {
         night(
             replays(UNSYNCED, 9, SampleCases.attempt(CaseRunResult.Ending.UNKNOWN, "slow")),
             passed(50)));
-    assertEquals("not tested", first().rate());
+    assertEquals("not tested", first().failureRate());
     assertEquals(0, exitCode());
   }
 

@@ -132,7 +132,7 @@ final class ModelProcess<T> {
    * leftover output at the end reveals this.
    */
   synchronized Optional<String> finish() {
-    if (process != null && process.hasOutputAfterEof(ANSWER_TIMEOUT)) {
+    if (process != null && process.closeStdinAndFindOutput(ANSWER_TIMEOUT)) {
       failure =
           program.title()
               + " wrote more lines than it was asked for; answer each line with exactly one, and"

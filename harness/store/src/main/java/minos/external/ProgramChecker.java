@@ -108,6 +108,6 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
         new Counterexample(
             blamedOp,
             /* possible= */ List.of(),
-            new Certificate.InProse(/* rule= */ "violation", involvedOps, reason)));
+            new Certificate.InProse(/* anomalyName= */ "violation", involvedOps, reason)));
   }
 }

@@ -139,7 +139,7 @@ public final class ProgramModel
 
   /** Stops the program, and returns why its answers cannot be trusted; empty if they can. */
   @Override
-  public Optional<String> failure() {
+  public Optional<String> whyUntrustworthy() {
     return process.finish();
   }
 

@@ -180,7 +180,7 @@ final class RunningUserProgram implements AutoCloseable {
   /**
    * Closes the program's input, and returns whether any unread output follows before the timeout.
    */
-  boolean hasOutputAfterEof(Duration timeout) {
+  boolean closeStdinAndFindOutput(Duration timeout) {
     return exchangeWithin(
         timeout,
         "the end of its input",

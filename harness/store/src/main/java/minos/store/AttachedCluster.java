@@ -53,7 +53,7 @@ final class AttachedCluster extends ServerCluster {
     try (StoreDriver driver =
         client.createDriver(
             placeholders, placeholders.clientFacingServers(), keys.prefix(), new RealTime())) {
-      Optional<String> failure = driver.removeAll();
+      Optional<String> failure = driver.removeRunData();
       return failure
           .map(why ->
               "cannot remove "

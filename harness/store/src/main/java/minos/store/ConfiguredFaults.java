@@ -69,7 +69,7 @@ record ConfiguredFaults(StoreDescription store) {
   Map<Capability, String> missingCapabilities(RoleDescription role) {
     Map<Capability, String> missing = new EnumMap<>(Capability.class);
     String subject =
-        store.source().file() + (store.hasRoles() ? ", in the role " + role.name() + "," : "");
+        store.source().file() + (store.hasNamedRoles() ? ", in the role " + role.name() + "," : "");
     Optional<MembershipRequests> members = role.requests().members();
     if (members.isEmpty() || members.get().serversJoinByThemselves()) {
       missing.put(Capability.MEMBERSHIP, subject + " defines no requests in 'members'");

@@ -179,11 +179,11 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   /** The number of nodes, if a compose file or {@code attach} defines them. */
   @Override
   public OptionalInt definedNodes() {
-    if (store.hasRoles()) {
+    if (store.hasNamedRoles()) {
       return OptionalInt.empty();
     }
     int count =
-        store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
+        store.attachment().map(Attachment::count).orElse(store.mainRole().composeServices().size());
     return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
   }
 
@@ -232,7 +232,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public Roles roles() {
-    return store.hasRoles() ? store.nodeRoles() : Roles.NONE;
+    return store.hasNamedRoles() ? store.nodeRoles() : Roles.NONE;
   }
 
   @Override

@@ -134,7 +134,7 @@ public record StoreTrial(StoreDescription store) {
    * @throws IllegalArgumentException if the store does not support the requested number
    */
   public int nodeCount(RunDescription options) {
-    if (store.hasRoles()) {
+    if (store.hasNamedRoles()) {
       return store.nodeRoles().nodeCount();
     }
     OptionalInt definedCount = new DescribedStoreSystem(store).definedNodes();
@@ -255,9 +255,9 @@ public record StoreTrial(StoreDescription store) {
             .map(argument -> argument.isEmpty() ? "''" : argument)
             .collect(Collectors.joining(" "));
     listener.onStarted(
-        store.hasRoles() ? node + " (" + role.name() + ")" : node,
+        store.hasNamedRoles() ? node + " (" + role.name() + ")" : node,
         imageNote + masked(command),
-        addresses(placeholders.external(node)));
+        addresses(placeholders.asSeenFromMinos(node)));
   }
 
   private static String addresses(ServerLocation server) {

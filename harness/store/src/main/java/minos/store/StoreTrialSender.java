@@ -122,7 +122,7 @@ record StoreTrialSender(
   }
 
   private StoreTrialClient open(String node) throws ClusterFailed {
-    return StoreTrialClient.open(placeholders, placeholders.external(node), keys.prefix());
+    return StoreTrialClient.open(placeholders, placeholders.asSeenFromMinos(node), keys.prefix());
   }
 
   private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {

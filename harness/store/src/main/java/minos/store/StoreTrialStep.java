@@ -158,7 +158,8 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
 
   private static List<StoreTrialStep> registerSteps(StoreWorkloads workloads) {
     RequestDescription read = workloads.store().clients().requests().get("read");
-    Op.Type absentKeyOutcome = read != null && read.failsIfAbsent() ? Op.Type.FAIL : Op.Type.OK;
+    Op.Type absentKeyOutcome =
+        read != null && read.absenceLooksLikeFailure() ? Op.Type.FAIL : Op.Type.OK;
     StoreTrialStep absentKeyRead =
         new StoreTrialStep(
             op(PLAIN_REGISTER, "read", REGISTER_KEY, /* value= */ null),

@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 
 /**
  * An in-memory disk whose fsyncs take virtual time. After {@link #beginDeferringFsyncs}, an fsync
- * is deferred: the call returns immediately, but takes effect only at {@link #finishFsyncs} or at
- * the next fsync. Unsynced writes survive a process crash, but not a power failure. A failed fsync
- * discards the unsynced data, as some file systems do (Rebello et al.: Can applications recover
- * from fsync failures?, ATC 2020).
+ * is deferred: the call returns immediately, but takes effect only at {@link #finishPendingFsync}
+ * or at the next fsync. Unsynced writes survive a process crash, but not a power failure. A failed
+ * fsync discards the unsynced data, as some file systems do (Rebello et al.: Can applications
+ * recover from fsync failures?, ATC 2020).
  */
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
@@ -91,7 +91,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     sabotagedDisk.limitTo(bytes);
   }
 
-  public void finishFsyncs() throws IOException {
+  public void finishPendingFsync() throws IOException {
     if (pendingFsync.isPresent()) {
       pendingFsync.get().run();
       pendingFsync = Optional.empty();
@@ -108,7 +108,7 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   private void requestFsync(Work fsync) throws IOException {
-    finishFsyncs(); // fsyncs take effect in the order of the calls
+    finishPendingFsync(); // fsyncs take effect in the order of the calls
     if (defersFsyncs) {
       pendingFsync = Optional.of(fsync);
     } else {
@@ -136,7 +136,7 @@ public final class SimulatedDisk extends ForwardingDisk {
 
     @Override
     public void fsync() throws IOException {
-      finishFsyncs(); // earlier fsyncs have taken effect by now
+      finishPendingFsync(); // earlier fsyncs have taken effect by now
       if (defersFsyncs) {
         sabotagedDisk.recordDeferredFsync(name);
       }

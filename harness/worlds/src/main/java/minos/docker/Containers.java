@@ -66,7 +66,7 @@ public final class Containers extends HostServers<ContainerNode> {
     this.shutdownHook = shutdownHook;
     nodes.stream()
         .filter(node -> node.spec().settings().settableClocks())
-        .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
+        .forEach(node -> enableClockFaults(node, new PreloadedLibraryClockProbe(node.host())));
     SyscallStatistics syscallStatistics = new SyscallStatistics();
     nodes.forEach(node -> node.watchSyscalls(syscallStatistics));
   }
@@ -229,7 +229,7 @@ public final class Containers extends HostServers<ContainerNode> {
       NodeControl nodeControl = control.apply(node.name());
       node.enableFaults(nodeControl);
       if (hasFaketime) {
-        useClocks(node, new SelfReportedClockProbe(nodeControl, time));
+        enableClockFaults(node, new SelfReportedClockProbe(nodeControl, time));
       }
     }
   }

@@ -219,7 +219,7 @@ public class HostNode implements ServerNode {
 
   @Override
   public String lastWords() {
-    return process.lastWords();
+    return process.logTail();
   }
 
   /** The server's pids; empty if it is down or runs on another machine. */
@@ -286,7 +286,7 @@ public class HostNode implements ServerNode {
                 process.exitDescription(),
                 process.exitNanos(),
                 unexpectedExits.isEmpty() ? process.recentOutput() : "",
-                /* coreStack= */ ""));
+                /* coreDumpStack= */ ""));
       }
     }
   }

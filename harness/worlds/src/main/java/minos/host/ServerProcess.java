@@ -58,5 +58,5 @@ public interface ServerProcess {
   String recentOutput();
 
   /** The tail of the server's log. */
-  String lastWords();
+  String logTail();
 }

@@ -148,7 +148,7 @@ public final class SubmittedJob {
             .map(word -> word.replace("$", "$$"))
             .toList());
     container.putPOJO("securityContext", Map.of("runAsUser", 0));
-    String namespaceReference = namespace.reference();
+    String namespaceReference = namespace.nameAndUid();
     container
         .withArray("env")
         .addPOJO(Map.of("name", TemporaryNamespace.PARENT_VARIABLE, "value", namespaceReference))

@@ -54,7 +54,7 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   /**
    * This namespace as {@code name/uid}, for {@link #PARENT_VARIABLE} and {@link #ownerReferences}.
    */
-  String reference() throws FaultNotInjected {
+  String nameAndUid() throws FaultNotInjected {
     return kubectl.namespace()
         + "/"
         + kubectl

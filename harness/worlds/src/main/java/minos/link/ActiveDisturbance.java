@@ -133,7 +133,7 @@ final class ActiveDisturbance {
    * Proves the disturbance by sending test packets over every link. Uses a copy of this object, so
    * that the real counters and queues stay unchanged.
    */
-  List<String> probe(long nowNanos) throws FaultNotInjected {
+  List<String> proveWithTestPackets(long nowNanos) throws FaultNotInjected {
     ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
     RandomGenerator random = new SplittableRandom(nowNanos);
     for (int source = 0; source < nodes.size(); source++) {

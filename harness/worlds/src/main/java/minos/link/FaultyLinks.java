@@ -98,7 +98,7 @@ public final class FaultyLinks implements Network {
   public Evidence disturb(Disturbance fault) throws FaultNotInjected {
     ActiveDisturbance next = new ActiveDisturbance(fault, nodes, retransmitDelay.get());
     List<String> observations = new ArrayList<>(List.of(fault + ", made by " + mechanism));
-    observations.addAll(next.probe(nanoClock.getAsLong()));
+    observations.addAll(next.proveWithTestPackets(nanoClock.getAsLong()));
     disturbance = Optional.of(next);
     return new Evidence(observations);
   }

@@ -162,7 +162,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /** Throws unless the clocks of these nodes can be changed; see {@link VdsoClock#selfTest()}. */
-  public void testClocks(List<String> names) throws FaultNotInjected {
+  public void requireShiftableClocks(List<String> names) throws FaultNotInjected {
     ParallelTasks.forEach(
         names, FaultNotInjected.class, name -> processNode(name).clock().selfTest());
   }
@@ -177,7 +177,7 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /** One line for each program that has exited unexpectedly or violated its protocol. */
-  public List<String> diagnoses() {
+  public List<String> failureDescriptions() {
     return nodes.stream().flatMap(node -> node.diagnosis().stream()).toList();
   }
 

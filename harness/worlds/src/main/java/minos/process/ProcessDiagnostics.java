@@ -65,9 +65,9 @@ final class ProcessDiagnostics {
               node,
               node + " " + statusAndLastOutput(program),
               program.describeStatus(),
-              OptionalLong.of(program.exitNanos()),
+              OptionalLong.of(program.exitTimeNanos()),
               output.readSince(node, outputStartOf(program)),
-              /* coreStack= */ ""));
+              /* coreDumpStack= */ ""));
     }
   }
 
@@ -83,7 +83,7 @@ final class ProcessDiagnostics {
       boolean repeatsDumpedCrash =
           exits.stream()
               .anyMatch(earlier ->
-                  !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()));
+                  !earlier.coreDumpStack().isEmpty() && earlier.status().equals(exit.status()));
       if (!repeatsDumpedCrash) {
         exits.add(
             program.hasCoreDump()
@@ -99,7 +99,7 @@ final class ProcessDiagnostics {
   }
 
   String dumpStacks(ProcessTree program) throws FaultNotInjected {
-    ProgramOutput.Position before = output.position(node);
+    ProgramOutput.Position before = output.endPosition(node);
     String stacks = StackDumper.dump(program.pids(), () -> output.readSince(node, before));
     if (!stacks.isEmpty() || program.pids().size() != 1) {
       return stacks;

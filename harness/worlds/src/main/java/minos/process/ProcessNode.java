@@ -98,7 +98,7 @@ final class ProcessNode implements ServerNode {
   /** Starts the program without waiting until it is ready. */
   synchronized RunningProgram launch() throws FaultNotInjected {
     try {
-      ProgramOutput.Position outputStart = outputFiles.position(name);
+      ProgramOutput.Position outputStart = outputFiles.endPosition(name);
       RunningProgram launched = launcher.launch(name, violations);
       diagnostics.recordStart(launched.processTree(), outputStart);
       current = launched;

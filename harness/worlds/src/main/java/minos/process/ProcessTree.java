@@ -45,7 +45,7 @@ public final class ProcessTree {
   private volatile long cacheExpiryAgeNanos;
 
   private final Path procFolder;
-  private final CompletableFuture<Long> exitNanos;
+  private final CompletableFuture<Long> exitTimeNanos;
   private CompletableFuture<Boolean> hasCollectedCore = CompletableFuture.completedFuture(false);
   private volatile boolean sentSigstop;
 
@@ -57,7 +57,7 @@ public final class ProcessTree {
   ProcessTree(Process process, Path procFolder) {
     this.procFolder = procFolder;
     this.process = process;
-    this.exitNanos = process.onExit().thenApply(ended -> RealTime.systemNanos());
+    this.exitTimeNanos = process.onExit().thenApply(ended -> RealTime.systemNanos());
   }
 
   /**
@@ -111,8 +111,8 @@ public final class ProcessTree {
   }
 
   /** When the root process exited, by {@link RealTime#systemNanos}. */
-  long exitNanos() {
-    return exitNanos.getNow(RealTime.systemNanos());
+  long exitTimeNanos() {
+    return exitTimeNanos.getNow(RealTime.systemNanos());
   }
 
   public InputStream stdout() {

@@ -52,7 +52,7 @@ public record ProgramOutput(Path folder) {
     static final Position START = new Position(0, 0);
   }
 
-  Position position(String node) {
+  Position endPosition(String node) {
     return new Position(file(node, STDERR).toFile().length(), file(node, STDOUT).toFile().length());
   }
 
@@ -96,7 +96,7 @@ public record ProgramOutput(Path folder) {
 
   /** Standard error, or standard output if the program wrote only there since the position. */
   private String preferredStream(String node, Position from) {
-    Position end = position(node);
+    Position end = endPosition(node);
     boolean isStderrEmpty = end.stderrBytes() == from.stderrBytes();
     return isStderrEmpty && end.stdoutBytes() > from.stdoutBytes() ? STDOUT : STDERR;
   }

@@ -59,7 +59,7 @@ public final class SimDiskThread {
     host.after(
         fsyncNanos.getAsLong(),
         () -> {
-          run(disk::finishFsyncs);
+          run(disk::finishPendingFsync);
           isCommitting = false;
           onDurable.run();
         });

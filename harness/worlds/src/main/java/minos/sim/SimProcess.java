@@ -272,7 +272,7 @@ final class SimProcess implements SimProgramEnvironment {
       return;
     }
     try {
-      identity.machine.disk().finishFsyncs();
+      identity.machine.disk().finishPendingFsync();
     } catch (IOException | RuntimeException e) {
       onFailure.accept(e);
       return;

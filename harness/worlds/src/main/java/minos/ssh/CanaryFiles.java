@@ -23,7 +23,7 @@ record CanaryFiles(RemoteHost host) {
   }
 
   /** Requires that at least one file has lost its content, and removes the files. */
-  void requireLoss() throws FaultNotInjected {
+  void requireLostContent() throws FaultNotInjected {
     // Each file was written with the line "x"; grep -L lists those that lack it.
     boolean isLost = !host.runOrFail("grep -rLx x " + folder() + " 2>/dev/null; true").isEmpty();
     remove();

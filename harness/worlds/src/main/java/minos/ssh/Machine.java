@@ -42,7 +42,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
     this.configuredAddress = parts.length == 2 ? parts[1] : "";
   }
 
-  String destination() {
+  String sshDestination() {
     return connection.destination();
   }
 

@@ -35,7 +35,7 @@ final class MachineClock implements NodeClock {
     verifyAndForgetJump();
     return switch (setting) {
       case ClockSetting.Right() -> { // back to the correct time
-        host.runNodeFunction("restore_clock");
+        host.runNodeScriptFunction("restore_clock");
         yield Evidence.of(verifyOffset(0));
       }
       case ClockSetting.Jump(long millis) -> {
@@ -75,7 +75,7 @@ final class MachineClock implements NodeClock {
     long offset = offsetMillis();
     long toleranceMillis = Math.max(TOLERANCE_MILLIS, Math.abs(expected) / 2);
     if (Math.abs(offset - expected) > toleranceMillis) {
-      host.runNodeFunction("restore_clock");
+      host.runNodeScriptFunction("restore_clock");
       throw new FaultDisproven(
           "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
               .formatted(host.name(), expected, offset));
@@ -91,7 +91,7 @@ final class MachineClock implements NodeClock {
   }
 
   private void setOffset(long millis) throws FaultNotInjected {
-    host.runNodeFunction("clock " + millis);
+    host.runNodeScriptFunction("clock " + millis);
   }
 
   private String verifyOffset(long millis) throws FaultNotInjected {

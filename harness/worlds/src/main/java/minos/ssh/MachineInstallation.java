@@ -149,7 +149,7 @@ public record MachineInstallation(
 
   /** Unpacks the private files that an earlier run removed, and gives them to the server's user. */
   private void restorePrivateFiles(Target target, Path archive) throws FaultNotInjected {
-    target.host.upload(
+    target.host.runWithInputFile(
         archive,
         "%s && tar -xf - --no-same-owner --skip-old-files && xargs -0r chown %s <%s && sync -f ."
             .formatted(enterFolderScript(target.host), target.user, PRIVATE_LIST_FILE));
@@ -159,7 +159,7 @@ public record MachineInstallation(
     RemoteHost host = target.host;
     // Unpacks into a fresh folder. Lists the private files even if that fails, so that the
     // watchdog removes those that did arrive.
-    host.upload(
+    host.runWithInputFile(
         archive,
         """
         rm -rf %1$s && (umask 022 && mkdir -p %1$s) && %2$s || exit

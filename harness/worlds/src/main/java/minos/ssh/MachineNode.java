@@ -66,7 +66,7 @@ public final class MachineNode extends RemoteNode {
         throw new FaultDisproven(
             name() + " has not booted since the command 'off', so it has not lost its power");
       }
-      canaryFiles.requireLoss();
+      canaryFiles.requireLostContent();
     }
   }
 

@@ -51,8 +51,8 @@ public final class Machines extends RemoteServers<MachineNode> {
       machine
           .survey()
           .unavailableFaults()
-          .forEach(
-              (capability, why) -> markUnavailable(machine.destination() + ": " + why, capability));
+          .forEach((capability, why) ->
+              markUnavailable(machine.sshDestination() + ": " + why, capability));
       // All machines must see the clients at the same address.
       boolean canPartitionClients =
           machine.isDirectlyReachable()
@@ -62,7 +62,7 @@ public final class Machines extends RemoteServers<MachineNode> {
                   .equals(nodes.getFirst().host().clientAddress());
       if (!canPartitionClients) {
         markUnavailable(
-            "clients do not reach " + machine.destination() + " directly",
+            "clients do not reach " + machine.sshDestination() + " directly",
             Capability.PARTITION_CLIENT);
       }
     }
@@ -127,7 +127,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     try {
       step.run();
     } catch (FaultNotInjected e) {
-      throw new FaultNotInjected(machine.destination() + ": " + e.getMessage(), e);
+      throw new FaultNotInjected(machine.sshDestination() + ": " + e.getMessage(), e);
     }
   }
 
@@ -150,11 +150,11 @@ public final class Machines extends RemoteServers<MachineNode> {
     Map<String, String> destinationsByAddress = new HashMap<>();
     for (Machine machine : machines) {
       String other =
-          destinationsByAddress.put(machine.addresses().address(), machine.destination());
+          destinationsByAddress.put(machine.addresses().address(), machine.sshDestination());
       if (other != null) {
         throw new FaultNotInjected(
             "%s and %s both have the address %s; give each its own, as in --hosts db1=10.0.0.1"
-                .formatted(other, machine.destination(), machine.addresses().address()));
+                .formatted(other, machine.sshDestination(), machine.addresses().address()));
       }
     }
     for (Machine machine : machines) {
@@ -163,7 +163,7 @@ public final class Machines extends RemoteServers<MachineNode> {
       if (machineWithMinosAddress != null) {
         throw new FaultNotInjected(
             "Minos reaches %s from %s, so faults would cut it off; run Minos on a machine that is not a node"
-                .formatted(machine.destination(), machineWithMinosAddress));
+                .formatted(machine.sshDestination(), machineWithMinosAddress));
       }
     }
   }
@@ -236,7 +236,7 @@ public final class Machines extends RemoteServers<MachineNode> {
       if (host.canConnectTo(host.address(), port)) {
         throw new FaultNotInjected(
             "%s: another program listens on port %d; end it, or give the store other 'ports'"
-                .formatted(destination(node), port));
+                .formatted(sshDestination(node), port));
       }
     }
   }
@@ -247,8 +247,8 @@ public final class Machines extends RemoteServers<MachineNode> {
   }
 
   /** The SSH destination of a node's machine. */
-  public String destination(String node) {
-    return machine(node).destination();
+  public String sshDestination(String node) {
+    return machine(node).sshDestination();
   }
 
   private Machine machine(String node) {
@@ -260,7 +260,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     try {
       return machine(node).reachableAddress(port);
     } catch (FaultNotInjected | IOException e) {
-      throw new ClusterFailed(destination(node) + ": " + e.getMessage(), e);
+      throw new ClusterFailed(sshDestination(node) + ": " + e.getMessage(), e);
     }
   }
 
@@ -282,7 +282,8 @@ public final class Machines extends RemoteServers<MachineNode> {
   @Override
   public Map<String, String> description() {
     Map<String, String> properties = super.description();
-    machines.forEach((node, machine) -> properties.put("machine-" + node, machine.destination()));
+    machines.forEach(
+        (node, machine) -> properties.put("machine-" + node, machine.sshDestination()));
     return properties;
   }
 

@@ -28,13 +28,14 @@ final class PowerCycle {
    * @param lateOffTimeout how long the end of a run waits for a machine that did not stop in time
    * @param bootTimeout the timeout of each attempt to switch it on
    */
-  record Limits(Duration offTimeout, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
+  record Limits(
+      Duration offTimeout, Duration lateOffTimeout, Duration bootTimeout, int switchOnAttempts) {
     static final Limits DEFAULT =
         new Limits(
             Duration.ofSeconds(30),
             Duration.ofMinutes(2),
             Duration.ofSeconds(30),
-            /* attempts= */ 10);
+            /* switchOnAttempts= */ 10);
   }
 
   PowerCycle(String node, PowerSwitch commands, BooleanSupplier isReachable, Limits limits) {
@@ -83,7 +84,7 @@ final class PowerCycle {
    */
   void switchOn(BooleanSupplier tryLogIn) throws FaultNotInjected {
     Optional<CommandResult> onResult = Optional.empty();
-    for (int attempt = 0; attempt < limits.attempts; attempt++) {
+    for (int attempt = 0; attempt < limits.switchOnAttempts; attempt++) {
       onResult = commands.on().map(command -> command.run(COMMAND_TIMEOUT));
       if (onResult.filter(CommandResult::isProgramMissing).isPresent()) {
         break;

@@ -160,8 +160,7 @@ class ContainersTest {
 
     Evidence evidence = cluster.network().drop(noReplies);
     String heard = GreetingServers.ask(cluster, "n2");
-    boolean kept =
-        cluster.isPartitionedFromClients("n2") && !cluster.isPartitionedFromClients("n1");
+    boolean kept = cluster.keepsClientsFrom("n2") && !cluster.keepsClientsFrom("n1");
     String others = hear("n1", "n2", PATIENT);
     Evidence healed = cluster.network().heal();
 

@@ -44,7 +44,7 @@ class ExitWatchTest {
   void restarts_a_server_although_an_earlier_one_cannot_be_started() throws Exception {
     try (Containers cluster =
         start("rm /bin/bash; exit 1", "test -e /ran && " + LAST + "; touch /ran; exit 2")) {
-      cluster.ready(node -> true);
+      cluster.onStoreReady(node -> true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n2")));
     }
@@ -54,7 +54,7 @@ class ExitWatchTest {
   void reports_a_server_once_that_exits_again_and_again() throws Exception {
     try (Containers cluster =
         start("echo run >> /runs; test $(wc -l < /runs) = 4 && " + LAST + "; exit 3")) {
-      cluster.ready(node -> true);
+      cluster.onStoreReady(node -> true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n1")));
       assertEquals(
@@ -67,7 +67,7 @@ class ExitWatchTest {
     try (Containers cluster =
         start("sleep 1000", "test -e /ran && " + LAST + "; touch /ran; exit 2")) {
       cluster.nodes().getFirst().kill();
-      cluster.ready(node -> true);
+      cluster.onStoreReady(node -> true);
 
       assertTrue(time.await(LIMIT, () -> hasRestarted(cluster, "n2")));
       assertEquals(State.GONE, cluster.nodes().getFirst().state());

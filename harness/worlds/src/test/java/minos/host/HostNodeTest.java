@@ -51,7 +51,7 @@ class HostNodeTest {
     }
 
     @Override
-    public String lastWords() {
+    public String logTail() {
       return "";
     }
   }

@@ -60,7 +60,7 @@ class MachineClockTest {
   @Test
   void is_set_without_its_synchronisation_and_restored_by_the_guard() throws Exception {
     RemoteHost host = connect();
-    String unused = host.runNodeFunction("clock -3600000");
+    String unused = host.runNodeScriptFunction("clock -3600000");
 
     assertEquals(USUAL_OFFSET - 3_600_000, (double) host.clockOffsetMillis(), 2_000);
     assertEquals(List.of("stop chrony"), Files.readAllLines(folder.resolve("calls")));
@@ -75,7 +75,7 @@ class MachineClockTest {
     RemoteHost host = connect();
     Files.createFile(folder.resolve("refuses"));
 
-    assertThrows(FaultNotInjected.class, () -> host.runNodeFunction("clock 60000"));
+    assertThrows(FaultNotInjected.class, () -> host.runNodeScriptFunction("clock 60000"));
     assertEquals(Optional.of("it is not healed: minos: the clock is not restored"), host.release());
     assertEquals(
         List.of("stop chrony", "start chrony"), Files.readAllLines(folder.resolve("calls")));

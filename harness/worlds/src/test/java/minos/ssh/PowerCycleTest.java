@@ -90,13 +90,13 @@ class PowerCycleTest {
     Files.writeString(first, "x\n");
 
     assertTrue(
-        assertThrows(FaultDisproven.class, files::requireLoss)
+        assertThrows(FaultDisproven.class, files::requireLostContent)
             .toString()
             .contains("has kept all writes"));
     files.startWriting();
     assertEquals("x\n", Files.readString(first));
     Files.writeString(first, "");
-    files.requireLoss();
+    files.requireLostContent();
     assertEquals(Optional.empty(), host.release());
     assertFalse(Files.exists(folder.resolve("run")));
   }

@@ -64,7 +64,7 @@ public final class DurableLog implements AutoCloseable {
     this.rules = settings.rules();
     this.voteFile = recovery.voteFile();
     LogRebuilder rebuilder = recovery.rebuilder();
-    this.entryBeforeFirst = rebuilder.base();
+    this.entryBeforeFirst = rebuilder.entryBeforeFirst();
     this.recovered = Optional.of(recoveredState(List.copyOf(rebuilder.entries())));
     this.manifest = new SegmentManifest(recovery.headers(), rebuilder);
     this.appender =

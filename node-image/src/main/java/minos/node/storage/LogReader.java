@@ -88,7 +88,7 @@ final class LogReader {
       headers.add(header);
       SegmentReader reader = new SegmentReader(name, file, header, rebuilder, rules);
       try {
-        nonZeroEnd = reader.scan();
+        nonZeroEnd = reader.scanAndFindNonZeroEnd();
         checkLength(name, header, file.size());
       } catch (LogCorruptedException e) {
         nonZeroEnd = Math.max(file.size(), header.fileBytes());

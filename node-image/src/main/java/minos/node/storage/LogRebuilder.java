@@ -17,7 +17,7 @@ final class LogRebuilder {
   private static final long NO_TRUNCATION = Long.MAX_VALUE;
 
   /** The entry just before the first one in {@link #entries}. */
-  private EntryId base = EntryId.NONE;
+  private EntryId entryBeforeFirst = EntryId.NONE;
 
   private final List<Entry> entries = new ArrayList<>();
   private final NavigableMap<Long, Long> lowestTruncationBySegment = new TreeMap<>();
@@ -32,7 +32,7 @@ final class LogRebuilder {
 
   /** Starts the log with this segment, and forgets all earlier ones. */
   void startAt(SegmentHeader first) {
-    base = first.base();
+    entryBeforeFirst = first.base();
     entries.clear();
     batchCount = first.priorBatches();
     lastBatchChecksum = first.prevChecksum();
@@ -102,9 +102,14 @@ final class LogRebuilder {
 
   private Optional<String> truncate(long index) {
     EntryId last = lastReadEntry();
-    if (index <= base.index() || index > last.index()) {
+    if (index <= entryBeforeFirst.index() || index > last.index()) {
       return Optional.of(
-          "truncation at index " + index + " of entries " + base.index() + " to " + last.index());
+          "truncation at index "
+              + index
+              + " of entries "
+              + entryBeforeFirst.index()
+              + " to "
+              + last.index());
     }
     boolean keepsPartOfOpenBatch = !appended.isEmpty() && index > appended.getFirst().index();
     if (keepsPartOfOpenBatch) {
@@ -140,20 +145,22 @@ final class LogRebuilder {
   }
 
   private int listIndex(long index) {
-    return (int) (index - base.index() - 1);
+    return (int) (index - entryBeforeFirst.index() - 1);
   }
 
   private EntryId idAt(long index) {
-    return index == base.index() ? base : entries.get(listIndex(index)).id();
+    return index == entryBeforeFirst.index()
+        ? entryBeforeFirst
+        : entries.get(listIndex(index)).id();
   }
 
-  EntryId base() {
-    return base;
+  EntryId entryBeforeFirst() {
+    return entryBeforeFirst;
   }
 
   /** The last entry, excluding the open batch. */
   EntryId lastCompleteEntry() {
-    return entries.isEmpty() ? base : entries.getLast().id();
+    return entries.isEmpty() ? entryBeforeFirst : entries.getLast().id();
   }
 
   List<Entry> entries() {

@@ -32,7 +32,7 @@ final class SegmentManifest {
     this.headers = new ArrayDeque<>(headers);
     this.batchCount = rebuilder.batchCount();
     this.lowestTruncationBySegment = rebuilder.lowestTruncationBySegment();
-    this.terms = new LogTerms(rebuilder.base());
+    this.terms = new LogTerms(rebuilder.entryBeforeFirst());
     rebuilder.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
   }
 

@@ -59,7 +59,9 @@ final class SegmentReader {
     this.fileSize = file.size();
   }
 
-  /** The offset after the last complete batch, even if {@link #scan} has thrown. */
+  /**
+   * The offset after the last complete batch, even if {@link #scanAndFindNonZeroEnd} has thrown.
+   */
   long intactEnd() {
     return intactEnd;
   }
@@ -71,7 +73,7 @@ final class SegmentReader {
    * @throws LogCorruptedException if acknowledged data is damaged
    * @throws UnsupportedFormatException if an intact record has an unknown kind
    */
-  long scan() throws IOException {
+  long scanAndFindNonZeroEnd() throws IOException {
     boolean more = true;
     while (more) {
       more = readNextRecord();

@@ -63,7 +63,7 @@ record StorageRecovery(
     if (!nothingIsLost && !settings.hasPeers()) {
       throw damage;
     }
-    String prefix = TermAndVoteFile.quarantinePrefix(logState.termAndVote().term());
+    String prefix = TermAndVoteFile.damagedFilePrefix(logState.termAndVote().term());
     RecoveredState remaining = nothingIsLost ? logState : log.recoverWithoutSnapshot(logState);
     if (disk.names().contains(SnapshotStore.FILE)) {
       disk.rename(SnapshotStore.FILE, prefix + SnapshotStore.FILE);

@@ -160,11 +160,11 @@ public final class TermAndVoteFile implements AutoCloseable {
         latest.withDamage(
             new TermAndVote(term + 1, /* votedFor= */ Optional.empty()), remainingExtent));
     fsync();
-    return quarantinePrefix(term);
+    return damagedFilePrefix(term);
   }
 
   /** The prefix for the names of files that were found damaged in this term. */
-  static String quarantinePrefix(long term) {
+  static String damagedFilePrefix(long term) {
     return "damaged-in-term-" + term + "-";
   }
 

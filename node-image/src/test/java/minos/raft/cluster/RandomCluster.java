@@ -110,7 +110,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
         oracle.membershipChecker().changeCount(),
         operators.stream().mapToLong(RandomOperator::done).sum(),
         faults.wipes(),
-        oracle.commitChecker().installedSnapshots());
+        oracle.commitChecker().installedSnapshotCount());
   }
 
   /** A digest of the history. */

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param warmUp duration of the same load before the measurement
  * @param duration duration of the measurement
  */
-record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration duration) {
+record BenchLoad(Kind kind, int outstandingRequests, Duration warmUp, Duration duration) {
   /** Loads with at least this many outstanding requests use several connections. */
   private static final int MULTI_CONNECTION_THRESHOLD = 64;
 
@@ -25,11 +25,11 @@ record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration duration)
 
   /** The number of connections. */
   int connections() {
-    return outstanding < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS_AT_HIGH_LOAD;
+    return outstandingRequests < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS_AT_HIGH_LOAD;
   }
 
   /** The outstanding requests per connection. */
   int pipelineDepth() {
-    return Math.max(1, outstanding / connections());
+    return Math.max(1, outstandingRequests / connections());
   }
 }

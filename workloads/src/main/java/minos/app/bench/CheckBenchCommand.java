@@ -212,7 +212,8 @@ final class CheckBenchCommand implements Callable<Integer> {
       }
     }
     for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
-      Columns history = HardTransactionGenerator.ofSnapshots(kind, ops, TRANSACTION_CLIENTS, SEED);
+      Columns history =
+          HardTransactionGenerator.withLostUpdates(kind, ops, TRANSACTION_CLIENTS, SEED);
       for (String level : List.of("read-atomic", "causal")) {
         measure(
             "%s, %,d transactions that lose updates, %s"

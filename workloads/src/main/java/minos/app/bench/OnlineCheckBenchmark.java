@@ -74,7 +74,7 @@ final class OnlineCheckBenchmark {
     peakRetainedEvents = 0;
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(shape.kind().model(), /* memoryBytes= */ Long.MAX_VALUE);
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         shape,
         op -> {
           batch.add(op);

@@ -103,7 +103,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
     SystemUnderTest system = extensions.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
-    InstalledExtensions.requireFlaws(flaws, system);
+    InstalledExtensions.requireKnownFlaws(flaws, system);
     List<String> selectedFlaws = flaws.isEmpty() ? detectableFlaws(system) : flaws;
     console.say(
         TABLE.formatRow(

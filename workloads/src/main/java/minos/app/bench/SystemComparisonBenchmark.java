@@ -49,7 +49,7 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
       out.printLine(
           "%s %4d outstanding  %-6s %s",
           load.kind().name().toLowerCase(Locale.ROOT),
-          load.outstanding(),
+          load.outstandingRequests(),
           systems.get(i).name,
           medians.get(i));
     }

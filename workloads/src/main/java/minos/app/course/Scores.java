@@ -14,22 +14,22 @@ import minos.app.course.CourseTestConfiguration.Load;
  * The scores of a test, computed from the message log in the same way as the course CS3700 does.
  * The final reads, which the course does not have, do not count.
  *
- * @param messages number of messages between replicas
+ * @param replicaMessageCount number of messages between replicas
  * @param requests number of requests in the message log, by type ({@code get} and {@code put})
  * @param unanswered number of requests without an answer, by type
  * @param failReplies number of requests that were answered with {@code fail}
  * @param duplicates number of repeated answers
  * @param sentRequests number of requests that clients invoked, according to the history
- * @param medianLatency in seconds; empty if no request was answered
+ * @param medianLatencySeconds in seconds; empty if no request was answered
  */
 record Scores(
-    long messages,
+    long replicaMessageCount,
     Map<String, Long> requests,
     Map<String, Long> unanswered,
     long failReplies,
     long duplicates,
     long sentRequests,
-    OptionalDouble medianLatency) {
+    OptionalDouble medianLatencySeconds) {
   private static final double NANOS_PER_SECOND = 1e9;
 
   /** Below this many messages per put per replica, the store is not replicating. */
@@ -38,10 +38,10 @@ record Scores(
   /** The value that the course measures; the latency is infinite if no request was answered. */
   double valueOf(CourseMetric metric) {
     return switch (metric) {
-      case TOTAL_MSGS -> messages;
+      case TOTAL_MSGS -> replicaMessageCount;
       case FAILURES -> failReplies + unanswered.values().stream().mapToLong(Long::longValue).sum();
       case DUPLICATES -> duplicates;
-      case MEDIAN_LATENCY -> medianLatency.orElse(Double.POSITIVE_INFINITY);
+      case MEDIAN_LATENCY -> medianLatencySeconds.orElse(Double.POSITIVE_INFINITY);
     };
   }
 
@@ -59,12 +59,12 @@ record Scores(
     }
     double minMessages =
         load.requests() * config.replicas() * (1 - load.readFraction()) * MESSAGES_PER_PUT_MIN;
-    if (messages < minMessages) {
+    if (replicaMessageCount < minMessages) {
       lines.add(
           String.format(
               Locale.ROOT,
               "%,d messages between replicas are too few for replication; expected at least %,.0f",
-              messages,
+              replicaMessageCount,
               minMessages));
     }
     return lines;

@@ -17,14 +17,14 @@ final class CondaPackages {
           .map(program ->
               new RegistryClient(
                   program,
-                  RegistryClient.FETCHING,
+                  RegistryClient.FETCHING_PROGRESS_LABEL,
                   "install micromamba, mamba or conda (https://mamba.readthedocs.io)"))
           .toList();
 
   private CondaPackages() {}
 
   /** Returns the first of the three programs that is installed, or micromamba if none is. */
-  static RegistryClient client(RegistryClientRunner runner) {
+  static RegistryClient installedOrDefaultClient(RegistryClientRunner runner) {
     return CLIENTS.stream()
         .filter(client -> runner.unavailableReason(client).isEmpty())
         .findFirst()
@@ -53,7 +53,7 @@ final class CondaPackages {
                 "--prefix=" + root.resolve("usr")));
     // With a single =, 8.0 would also match 8.0.23.
     packages.forEach(each -> arguments.add(each.replace("=", "==")));
-    runner.run(client(runner), folder, arguments);
+    runner.run(installedOrDefaultClient(runner), folder, arguments);
     UnpackedPrograms.writeWrappers(root, folder);
   }
 }

@@ -21,7 +21,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
   static final RegistryClient APT_GET =
       new RegistryClient(
           "apt-get",
-          RegistryClient.FETCHING,
+          RegistryClient.FETCHING_PROGRESS_LABEL,
           "this store needs a machine with Debian, or a container with it");
   private static final RegistryClient DPKG_DEB =
       new RegistryClient(

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 final class MavenPackages {
   static final RegistryClient CLIENT =
       new RegistryClient(
-          "mvn", RegistryClient.FETCHING, "install Maven (Debian: apt-get install maven)");
+          "mvn",
+          RegistryClient.FETCHING_PROGRESS_LABEL,
+          "install Maven (Debian: apt-get install maven)");
 
   private static final String JAR_ONLY_SUFFIX = "@jar";
   private static final String WITHOUT_DEPENDENCIES =

@@ -8,7 +8,9 @@ import java.util.List;
 final class NpmPackages {
   static final RegistryClient CLIENT =
       new RegistryClient(
-          "npm", RegistryClient.FETCHING, "install Node.js (Debian: apt-get install npm)");
+          "npm",
+          RegistryClient.FETCHING_PROGRESS_LABEL,
+          "install Node.js (Debian: apt-get install npm)");
 
   private NpmPackages() {}
 

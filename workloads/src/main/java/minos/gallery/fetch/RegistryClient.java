@@ -7,5 +7,5 @@ package minos.gallery.fetch;
  * @param installHint what to do if it is missing
  */
 record RegistryClient(String program, String progressLabel, String installHint) {
-  static final String FETCHING = "fetching the store";
+  static final String FETCHING_PROGRESS_LABEL = "fetching the store";
 }

@@ -62,7 +62,7 @@ public record StoreCache(Path root, String searchPath) {
     }
     RegistryClientRunner runner = new RegistryClientRunner(searchPath, StartProgress.NONE);
     if (!packages.conda().isEmpty()) {
-      clients.add(CondaPackages.client(runner));
+      clients.add(CondaPackages.installedOrDefaultClient(runner));
     }
     return clients.stream()
         .flatMap(client -> runner.unavailableReason(client).stream())

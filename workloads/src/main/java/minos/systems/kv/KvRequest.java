@@ -50,7 +50,7 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
    * A copy for a setup step, such as creating a queue. It cannot make the operation itself take
    * effect.
    */
-  KvRequest asPreparation() {
+  KvRequest asSetupStep() {
     return new KvRequest(call, /* mayTakeEffect= */ false, interpreter);
   }
 

@@ -149,7 +149,7 @@ record ObjectOperationTranslator(Op op, String name) {
     return query(
         new StoredQueue.IdOf(name),
         Reply.QueueId.class,
-        it -> it.id().isPresent() ? sendWithId.apply(it) : new FollowUp(create.asPreparation()));
+        it -> it.id().isPresent() ? sendWithId.apply(it) : new FollowUp(create.asSetupStep()));
   }
 
   /** A change whose result in the history is the value of its invocation. */

@@ -55,9 +55,9 @@ final class ConvergenceCheck {
    */
   private static Optional<String> findDivergence(
       List<SimulatedKvServer> servers, SimulatedKvServer leader) {
-    long digest = leader.digest();
+    long digest = leader.stateDigest();
     return servers.stream()
-        .filter(server -> server.digest() != digest)
+        .filter(server -> server.stateDigest() != digest)
         .findFirst()
         .map(server -> server.status().self() + " and its leader have different state machines");
   }

@@ -35,7 +35,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
    * The clock drift that leases tolerate: one clock may run almost twice as fast as another. No
    * clock fault causes that much drift.
    */
-  public static final double LEASE_DRIFT = 0.99;
+  public static final double TOLERATED_CLOCK_DRIFT = 0.99;
 
   private final List<NodeId> servers;
   private final RaftRules rules;
@@ -65,7 +65,8 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     this.rules = deviationCounter.map(DeviationCounter::rules).orElse(rules);
     this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
     this.tuning = tuning;
-    TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
+    TimingAssumptions timing =
+        new TimingAssumptions(TOLERATED_CLOCK_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
     this.monitor = clusterClock.map(clock -> new InvariantMonitor(servers, timing, clock));
   }
 

@@ -81,7 +81,7 @@ public final class SimulatedKvServer implements SimProgram {
     this.host = host;
     this.diskThread = host.diskThread();
     this.rules = rules;
-    this.expirySpeedup = tuning.expirySpeedup();
+    this.expirySpeedup = tuning.sessionExpirySpeedup();
     NodeId self = new NodeId(host.name());
 
     this.incarnation = IdentityFile.readOrCreate(diskThread.files(), host.random().nextLong());
@@ -146,7 +146,7 @@ public final class SimulatedKvServer implements SimProgram {
   }
 
   /** A digest of the state, which is equal on all servers that have applied the same entries. */
-  public long digest() {
+  public long stateDigest() {
     return replica.digest();
   }
 

@@ -18,7 +18,7 @@ import minos.sim.SimSettings;
  * @param leases whether leaders serve reads by lease
  * @param segmentBytes size of a log file
  * @param batchBytes limit for the entries in one append request
- * @param expirySpeedup the factor by which session expiry is sped up
+ * @param sessionExpirySpeedup the factor by which session expiry is sped up
  * @param slowToApply whether state machines are busy from time to time, and so apply entries late
  * @param serverTimeout how long a client waits for a server before it tries the next
  */
@@ -27,7 +27,7 @@ public record SimulatedKvSettings(
     int segmentBytes,
     int batchBytes,
     CompactionSettings compaction,
-    int expirySpeedup,
+    int sessionExpirySpeedup,
     boolean slowToApply,
     Duration serverTimeout) {
   private static final int KIB = 1 << 10;
@@ -55,7 +55,7 @@ public record SimulatedKvSettings(
           /* batchBytes= */ MIB,
           new CompactionSettings(
               /* thresholdBytes= */ 16 * KIB, /* retainedBytes= */ 4 * KIB, /* chunkBytes= */ KIB),
-          /* expirySpeedup= */ 1,
+          /* sessionExpirySpeedup= */ 1,
           /* slowToApply= */ false,
           SHORT_SERVER_TIMEOUT);
 
@@ -80,7 +80,9 @@ public record SimulatedKvSettings(
             tuningSeed.child("compact").pick(List.of(2 * KIB, 16 * KIB, 16 * KIB)),
             /* retainedBytes= */ tuningSeed.child("keep").pick(List.of(0, 256, 4 * KIB)),
             tuningSeed.child("chunk").pick(List.of(512, KIB, 4 * KIB))),
-        /* expirySpeedup= */ tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
+        /* sessionExpirySpeedup= */ tuningSeed
+            .child("pace")
+            .pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
         /* slowToApply= */ tuningSeed.child("apply").below(4) == 0,
         /* serverTimeout= */ tuningSeed
             .child("patience")
@@ -97,14 +99,20 @@ public record SimulatedKvSettings(
             /* thresholdBytes= */ KIB,
             Math.min(256, compaction.retainedBytes()),
             compaction.chunkBytes()),
-        expirySpeedup,
+        sessionExpirySpeedup,
         slowToApply,
         serverTimeout);
   }
 
   public SimulatedKvSettings withLeases(boolean enabled) {
     return new SimulatedKvSettings(
-        enabled, segmentBytes, batchBytes, compaction, expirySpeedup, slowToApply, serverTimeout);
+        enabled,
+        segmentBytes,
+        batchBytes,
+        compaction,
+        sessionExpirySpeedup,
+        slowToApply,
+        serverTimeout);
   }
 
   RaftConfig raftConfig(NodeId self, List<NodeId> servers, long incarnation, long seed) {
@@ -117,7 +125,7 @@ public record SimulatedKvSettings(
         RaftTimeouts.DEFAULT,
         new RaftConfig.Batching(batchBytes, windowBytes, /* minimizesMessages= */ false),
         seed,
-        leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
+        leases ? OptionalDouble.of(RaftKvSimulation.TOLERATED_CLOCK_DRIFT) : OptionalDouble.empty(),
         compaction);
   }
 }

@@ -59,7 +59,7 @@ class ScoresTest {
       answers((long) i * i, i == 4 ? "fail" : "ok", "M" + i);
     }
 
-    assertEquals(OptionalDouble.of(0.004), scores().medianLatency());
+    assertEquals(OptionalDouble.of(0.004), scores().medianLatencySeconds());
   }
 
   @Test

@@ -27,13 +27,13 @@ final class AddsByElement {
   }
 
   void recordAdd(int operation) {
-    Object element = history.element(operation);
+    Object element = history.nonNullArgument(operation);
     firstAttempt.putIfAbsent(element, operation);
     if (!history.isFailed(operation)) {
       firstPossibleAdd.putIfAbsent(element, operation);
     }
     if (history.isOk(operation)) {
-      firstAcknowledged.merge(element, operation, history::firstCompleted);
+      firstAcknowledged.merge(element, operation, history::whicheverCompletedFirst);
     }
   }
 

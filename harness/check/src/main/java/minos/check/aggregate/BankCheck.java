@@ -44,7 +44,7 @@ final class BankCheck {
    *     balances, and compares their accounts
    */
   CheckFindings check(Optional<Long> total, BiConsumer<Integer, Integer> accountCheck) {
-    history.requireOnly("bank", List.of("transfer", "read"));
+    history.requireSupportedOperations("bank", List.of("transfer", "read"));
     List<Integer> reads = history.okOperationsInCompletionOrder("read");
     Optional<Integer> firstNumericRead =
         reads.stream().filter(this::hasNumericBalances).findFirst();

@@ -74,7 +74,7 @@ final class BroadcastCheck {
   }
 
   private void recordProof(Object element, int operation) {
-    proofByElement.merge(element, operation, history::firstCompleted);
+    proofByElement.merge(element, operation, history::whicheverCompletedFirst);
   }
 
   private void checkFinalValue(FinalReads.FinalValue finalValue) {

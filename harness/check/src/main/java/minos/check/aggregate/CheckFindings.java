@@ -175,7 +175,7 @@ public final class CheckFindings {
   }
 
   /** Returns the successful reads in order of completion, and adds a doubt if there are none. */
-  public List<Integer> requireReads() {
+  public List<Integer> okReadsOrAddDoubt() {
     List<Integer> reads = history.okOperationsInCompletionOrder("read");
     if (reads.isEmpty()) {
       addDoubt("Not checked: no read completed.");

@@ -53,7 +53,7 @@ final class CounterCheck {
   }
 
   static CheckFindings run(ObjectHistory history) {
-    history.requireOnly("counter", OPERATIONS);
+    history.requireSupportedOperations("counter", OPERATIONS);
     CounterCheck check = new CounterCheck(history);
     for (int event : history.events()) {
       check.onEvent(Events.operationOf(event), Events.isCompletion(event));

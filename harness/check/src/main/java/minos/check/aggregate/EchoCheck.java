@@ -11,7 +11,7 @@ final class EchoCheck {
   private EchoCheck() {}
 
   static CheckFindings run(ObjectHistory history) {
-    history.requireOnly("echo", List.of("echo"));
+    history.requireSupportedOperations("echo", List.of("echo"));
     CheckFindings findings = new CheckFindings(history);
     int[] answered = history.operations().filter(history::isOk).toArray();
     for (int echo : answered) {

@@ -63,7 +63,9 @@ public record ObjectHistory(Columns columns, int[] events) {
     operationsNamed("write")
         .forEach(write ->
             writes.merge(
-                element(write), write, (earlier, later) -> isFailed(earlier) ? later : earlier));
+                nonNullArgument(write),
+                write,
+                (earlier, later) -> isFailed(earlier) ? later : earlier));
     return writes;
   }
 
@@ -128,7 +130,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** Returns whichever of two completed operations completed first. */
-  int firstCompleted(int one, int other) {
+  int whicheverCompletedFirst(int one, int other) {
     return completedAt(one) <= completedAt(other) ? one : other;
   }
 
@@ -160,7 +162,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** Like {@link #validateEach}, without an action. */
-  public void requireOnly(String checkName, List<String> supported) {
+  public void requireSupportedOperations(String checkName, List<String> supported) {
     validateEach(checkName, supported, operation -> {});
   }
 
@@ -170,7 +172,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** The element that an operation adds. */
-  public Object element(int operation) {
+  public Object nonNullArgument(int operation) {
     Object element = argument(operation);
     if (element == null) {
       throw badInput(operation, f(operation) + " takes a value, not nil");

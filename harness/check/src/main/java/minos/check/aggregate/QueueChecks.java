@@ -93,9 +93,9 @@ final class QueueChecks {
       boolean isCompletion = Events.isCompletion(event);
       if (history.f(operation).equals("enqueue")) {
         if (!isCompletion) {
-          dequeuesJepsenAllows.merge(history.element(operation), 1, Integer::sum);
+          dequeuesJepsenAllows.merge(history.nonNullArgument(operation), 1, Integer::sum);
           int enqueued = history.isFailed(operation) ? 0 : 1;
-          queuedCounts.merge(history.element(operation), enqueued, Integer::sum);
+          queuedCounts.merge(history.nonNullArgument(operation), enqueued, Integer::sum);
         }
       } else if (isCompletion && history.isOk(operation)) {
         dequeuedElements(operation).forEach(element -> checkDequeue(element, operation));
@@ -107,7 +107,7 @@ final class QueueChecks {
   private void recordEnqueue(int operation) {
     if (history.f(operation).equals("enqueue")) {
       allEnqueuesFailed.merge(
-          history.element(operation), history.isFailed(operation), Boolean::logicalAnd);
+          history.nonNullArgument(operation), history.isFailed(operation), Boolean::logicalAnd);
     }
   }
 
@@ -171,8 +171,9 @@ final class QueueChecks {
       boolean ok = history.isOk(operation);
       if (history.f(operation).equals("enqueue")) {
         if (ok) {
-          enqueuesMinusDequeues.merge(history.element(operation), 1, Integer::sum);
-          lastEnqueueByElement.merge(history.element(operation), operation, this::lastCompleted);
+          enqueuesMinusDequeues.merge(history.nonNullArgument(operation), 1, Integer::sum);
+          lastEnqueueByElement.merge(
+              history.nonNullArgument(operation), operation, this::lastCompleted);
         }
         continue;
       }

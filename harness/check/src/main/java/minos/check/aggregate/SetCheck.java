@@ -30,10 +30,10 @@ final class SetCheck {
    * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.requireOnly("set", OPERATIONS);
+    history.requireSupportedOperations("set", OPERATIONS);
     SetCheck check = new SetCheck(history, strict);
     history.operationsNamed("add").forEach(check.additions::recordAdd);
-    List<Integer> reads = check.findings.requireReads();
+    List<Integer> reads = check.findings.okReadsOrAddDoubt();
     if (!reads.isEmpty()) {
       check.checkReads(reads);
     }

@@ -89,7 +89,7 @@ final class SetFullCheck {
    * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings run(ObjectHistory history, boolean linearizable, boolean strict) {
-    history.requireOnly("set-full", OPERATIONS);
+    history.requireSupportedOperations("set-full", OPERATIONS);
     SetFullCheck check = new SetFullCheck(history, strict);
     for (int event : history.events()) {
       check.onEvent(Events.operationOf(event), Events.isCompletion(event));
@@ -112,11 +112,11 @@ final class SetFullCheck {
         new HashSet<>(elementsRead(operation)).forEach(element -> markFound(element, operation));
       }
     } else if (!isCompletion) {
-      Object element = history.element(operation);
+      Object element = history.nonNullArgument(operation);
       additions.recordAdd(operation);
       traces.put(element, new ElementTrace(element, history.invokedAt(operation)));
     } else if (history.isOk(operation)) {
-      markKnown(Objects.requireNonNull(traces.get(history.element(operation))), operation);
+      markKnown(Objects.requireNonNull(traces.get(history.nonNullArgument(operation))), operation);
     }
   }
 

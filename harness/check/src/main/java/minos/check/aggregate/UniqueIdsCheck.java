@@ -13,7 +13,7 @@ final class UniqueIdsCheck {
   private UniqueIdsCheck() {}
 
   static CheckFindings run(ObjectHistory history) {
-    history.requireOnly("unique-ids", List.of("generate"));
+    history.requireSupportedOperations("unique-ids", List.of("generate"));
     CheckFindings findings = new CheckFindings(history);
     Map<@Nullable Object, Integer> firstOperationById = new HashMap<>();
     int duplicates = 0;

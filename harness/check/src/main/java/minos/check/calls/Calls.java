@@ -100,7 +100,7 @@ public record Calls(
   }
 
   /** A copy whose ranks begin at 0 and have no gaps. */
-  public Calls reranked() {
+  public Calls withEventsRenumbered() {
     return fromEvents(columns, op, kind, kindCount, events);
   }
 
@@ -110,7 +110,7 @@ public record Calls(
   }
 
   /** A copy with only the events before the given position in the whole history. */
-  public Calls upToEvent(int end) {
+  public Calls beforeHistoryPosition(int end) {
     return withEvents(event -> positionInColumns(event) < end);
   }
 

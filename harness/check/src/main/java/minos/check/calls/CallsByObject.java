@@ -131,7 +131,7 @@ public final class CallsByObject {
   }
 
   /** Converts an operation to a model call. */
-  public static Call call(Columns columns, int op) {
+  public static Call toModelCall(Columns columns, int op) {
     boolean isOk = columns.isOk(op);
     Object argument = columns.values().get(columns.argument(op));
     Object result = isOk ? columns.values().get(columns.result(op)) : null;
@@ -139,8 +139,10 @@ public final class CallsByObject {
   }
 
   /** The call for an operation, including its process if the model needs that. */
-  public static Call call(Model<?> model, Columns columns, int op) {
-    return model.needsProcess() ? Call.forModel(model, columns.operation(op)) : call(columns, op);
+  public static Call toModelCall(Model<?> model, Columns columns, int op) {
+    return model.needsProcess()
+        ? Call.forModel(model, columns.operation(op))
+        : toModelCall(columns, op);
   }
 
   /**
@@ -214,7 +216,7 @@ public final class CallsByObject {
       int kind = kindOf(op);
       boolean isNewKind = kind == callByKind.size();
       if (isNewKind) {
-        Call call = call(model, columns, op);
+        Call call = toModelCall(model, columns, op);
         isIgnorableByKind.add(onlyReads(model, call, columns, op) && !call.known());
         callByKind.add(call);
       }

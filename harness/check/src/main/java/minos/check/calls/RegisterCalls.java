@@ -20,7 +20,7 @@ import minos.model.OneValue.Deed;
  * @param columnValueIds each value's id in the columns; {@link Values#NONE} for an initial value
  *     that the history never mentions
  * @param initial the number of the initial value
- * @param initialName the initial value as messages show it
+ * @param initialValueText the initial value as messages show it
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterCalls(
@@ -29,7 +29,7 @@ public record RegisterCalls(
     int[] written,
     int[] columnValueIds,
     int initial,
-    String initialName) {
+    String initialValueText) {
 
   /** Converts the calls; empty if some call is not a read, write, delete or compare-and-set. */
   static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
@@ -93,7 +93,7 @@ public record RegisterCalls(
 
   String valueName(int value) {
     if (value == initial) {
-      return initialName;
+      return initialValueText;
     }
     return Objects.toString(calls.columns().values().get(columnValueIds[value]), "nil");
   }

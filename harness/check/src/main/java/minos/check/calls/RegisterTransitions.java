@@ -13,13 +13,14 @@ import minos.history.Indices;
  * write the same values.
  *
  * @param expected for each kind of call, the value that it must find, or {@link #ANY}
- * @param written for each kind of call, the value that it writes; {@link #ANY} if it writes none
+ * @param writtenValue for each kind of call, the value that it writes; {@link #ANY} if it writes
+ *     none
  * @param valueCount the number of values
  * @param names formats a value, given its number
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterTransitions(
-    int[] expected, int[] written, int valueCount, IntFunction<String> names, int initial)
+    int[] expected, int[] writtenValue, int valueCount, IntFunction<String> names, int initial)
     implements StateTransitions {
   /** The placeholder for a call that expects no particular value, or writes none. */
   public static final int ANY = -1;
@@ -34,12 +35,13 @@ public record RegisterTransitions(
     DenseNumbering kinds = new DenseNumbering();
     int[] kind = new int[calls.size()];
     // Pack both values into one key; adding 1 keeps ANY from being negative.
-    Arrays.setAll(kind, call -> kinds.intern((expected[call] + 1L) << 32 | (written[call] + 1)));
+    Arrays.setAll(
+        kind, call -> kinds.intern((expected[call] + 1L) << 32 | (writtenValue[call] + 1)));
     int[] expectedByKind = new int[kinds.size()];
     int[] writtenByKind = new int[kinds.size()];
     for (int call = 0; call < kind.length; call++) {
       expectedByKind[kind[call]] = expected[call];
-      writtenByKind[kind[call]] = written[call];
+      writtenByKind[kind[call]] = writtenValue[call];
     }
     return new CallsByObject.SearchInput(
         calls.withKinds(kind, kinds.size()),
@@ -52,8 +54,8 @@ public record RegisterTransitions(
   }
 
   /** The value that a call of this kind writes; {@link #ANY} if it changes nothing. */
-  public int written(int kind) {
-    return written[kind];
+  public int writtenValue(int kind) {
+    return writtenValue[kind];
   }
 
   @Override
@@ -61,17 +63,17 @@ public record RegisterTransitions(
     if (expected[kind] != ANY && expected[kind] != state) {
       return ILLEGAL;
     }
-    return written[kind] == NO_WRITE ? state : written[kind];
+    return writtenValue[kind] == NO_WRITE ? state : writtenValue[kind];
   }
 
   @Override
   public boolean onlyReads(int kind) {
-    return written[kind] == NO_WRITE;
+    return writtenValue[kind] == NO_WRITE;
   }
 
   @Override
   public boolean isBlindWrite(int kind) {
-    return expected[kind] == ANY && written[kind] != NO_WRITE;
+    return expected[kind] == ANY && writtenValue[kind] != NO_WRITE;
   }
 
   @Override
@@ -97,7 +99,7 @@ public record RegisterTransitions(
 
   /** For each value, the calls that set the register to it. */
   public Indices.Groups writersByValue(Calls calls) {
-    return Indices.grouped(calls.size(), valueCount, call -> written[calls.kind()[call]]);
+    return Indices.grouped(calls.size(), valueCount, call -> writtenValue[calls.kind()[call]]);
   }
 
   /**
@@ -117,15 +119,15 @@ public record RegisterTransitions(
       if (!calls.isCrashed(call)) {
         lastRankByValue[expected[kind]] =
             Math.max(lastRankByValue[expected[kind]], calls.returned()[call]);
-      } else if (written[kind] != NO_WRITE) {
+      } else if (writtenValue[kind] != NO_WRITE) {
         crashedCasKinds.add(kind);
       }
     }
     for (boolean changed = true; changed; ) {
       changed = false;
       for (int kind : crashedCasKinds) {
-        if (lastRankByValue[written[kind]] > lastRankByValue[expected[kind]]) {
-          lastRankByValue[expected[kind]] = lastRankByValue[written[kind]];
+        if (lastRankByValue[writtenValue[kind]] > lastRankByValue[expected[kind]]) {
+          lastRankByValue[expected[kind]] = lastRankByValue[writtenValue[kind]];
           changed = true;
         }
       }

@@ -74,12 +74,12 @@ public final class HardHistoryGenerator {
   /** Returns the whole history; the same shape gives the same history. */
   public static Columns generate(HistoryShape shape) {
     ColumnsBuilder columns = new ColumnsBuilder();
-    record(shape, columns::addOrThrow);
+    streamTo(shape, columns::addOrThrow);
     return columns.columns();
   }
 
   /** Streams the history's events to the sink without storing them. */
-  public static void record(HistoryShape shape, Consumer<Op> sink) {
+  public static void streamTo(HistoryShape shape, Consumer<Op> sink) {
     long firstFalsifiable = shape.isFalsified() ? findFirstFalsifiable(shape) : Long.MAX_VALUE;
     new HardHistoryGenerator(shape, sink, firstFalsifiable).run();
   }
@@ -146,7 +146,7 @@ public final class HardHistoryGenerator {
     OpenOperation operation =
         new OpenOperation(worker, processByWorker[worker], crashes, eventCount);
     objects.get(object).begin(operation);
-    record(step.atMillis(), operation, object, Op.Type.INVOKE, operation.argument);
+    streamTo(step.atMillis(), operation, object, Op.Type.INVOKE, operation.argument);
     double slowdown = random.nextDouble() < SLOW_PROBABILITY ? SLOW_FACTOR : 1;
     double effectDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
     double returnDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
@@ -170,19 +170,19 @@ public final class HardHistoryGenerator {
     if (operation.crashes) {
       // As in Jepsen, the worker continues under a new process number.
       processByWorker[operation.worker] += shape.processes();
-      record(step.atMillis(), operation, step.object(), Op.Type.INFO, operation.argument);
+      streamTo(step.atMillis(), operation, step.object(), Op.Type.INFO, operation.argument);
     } else {
       if (!hasFalsified && invokedCount >= firstFalsifiable) {
         hasFalsified = object.falsify(operation);
       }
       object.end(operation, eventCount);
       Op.Type type = operation.failed ? Op.Type.FAIL : Op.Type.OK;
-      record(step.atMillis(), operation, step.object(), type, operation.result);
+      streamTo(step.atMillis(), operation, step.object(), type, operation.result);
     }
     scheduleBegin(step.atMillis() + exponential(MEAN_THINK_MILLIS), operation.worker);
   }
 
-  private void record(
+  private void streamTo(
       double atMillis, OpenOperation operation, int object, Op.Type type, @Nullable Object value) {
     lastEventNanos = Math.max(lastEventNanos + 1, (long) (atMillis * NANOS_PER_MILLI));
     Long key = (long) object;

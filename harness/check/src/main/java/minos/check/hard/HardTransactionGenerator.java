@@ -87,7 +87,7 @@ public final class HardTransactionGenerator {
    * Generates transactions that read from a snapshot and then write. The history is prefix
    * consistent but has lost updates.
    */
-  public static Columns ofSnapshots(Kind kind, int transactions, int processes, long seed) {
+  public static Columns withLostUpdates(Kind kind, int transactions, int processes, long seed) {
     return new HardTransactionGenerator(kind, SnapshotReads.ALL, seed)
         .generate(transactions, processes);
   }

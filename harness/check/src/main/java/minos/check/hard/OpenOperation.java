@@ -21,7 +21,7 @@ final class OpenOperation {
   boolean failed;
 
   /** A number that the object saves at the invocation, mainly to choose a provably wrong result. */
-  long stateAtInvocation;
+  long savedAtInvocation;
 
   OpenOperation(int worker, int process, boolean crashes, long invokedAt) {
     this.worker = worker;

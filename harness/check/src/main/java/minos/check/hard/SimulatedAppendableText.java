@@ -20,7 +20,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: get; 5-8: append; 9: put or append
-    op.stateAtInvocation = acknowledgedAppends.size();
+    op.savedAtInvocation = acknowledgedAppends.size();
     if (choice < 5) {
       op.f = "get";
     } else {
@@ -59,7 +59,7 @@ final class SimulatedAppendableText extends SimulatedObject {
       op.result = text + "?";
       return true;
     }
-    int appendsBeforeGet = (int) op.stateAtInvocation;
+    int appendsBeforeGet = (int) op.savedAtInvocation;
     if (appendsBeforeGet == 0) {
       return false;
     }

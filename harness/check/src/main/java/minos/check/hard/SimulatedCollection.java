@@ -20,7 +20,7 @@ final class SimulatedCollection extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.stateAtInvocation = acknowledgedElements.size();
+    op.savedAtInvocation = acknowledgedElements.size();
     int operationsPerObject = shape.operations() / shape.keyCount();
     boolean isRead =
         random.nextInt(Math.max(EXPECTED_READ_COUNT, operationsPerObject)) < EXPECTED_READ_COUNT;
@@ -53,7 +53,7 @@ final class SimulatedCollection extends SimulatedObject {
   /** Makes a read miss an element that was added before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    int addsBefore = (int) op.stateAtInvocation;
+    int addsBefore = (int) op.savedAtInvocation;
     if (!op.f.equals("read") || addsBefore == 0 || !(op.result instanceof List<?> all)) {
       return false;
     }

@@ -13,7 +13,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.stateAtInvocation = acknowledgedAdds;
+    op.savedAtInvocation = acknowledgedAdds;
     boolean isRead = random.nextBoolean();
     op.f = isRead ? "read" : "add";
     op.argument = isRead ? null : 1L;
@@ -39,7 +39,7 @@ final class SimulatedCounter extends SimulatedObject {
   /** Makes a read miss one addition that completed before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    long addsBefore = op.stateAtInvocation;
+    long addsBefore = op.savedAtInvocation;
     if (op.f.equals("add") || addsBefore == 0) {
       return false;
     }

@@ -35,13 +35,13 @@ final class SimulatedLock extends SimulatedObject {
     isAbandoned |= isHolder && op.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
       op.f = "release";
-      op.stateAtInvocation = token; // lets apply() see whether the lock has changed hands
+      op.savedAtInvocation = token; // lets apply() see whether the lock has changed hands
       boolean isTokenKnown = maxKnownToken == token;
       op.argument = releasesPassToken && isTokenKnown ? token : null;
     } else {
       boolean reads = isHolder || (holder != NO_HOLDER && random.nextBoolean());
       op.f = reads ? "read" : "acquire";
-      op.stateAtInvocation = maxAcquiredToken; // the token that falsify() repeats
+      op.savedAtInvocation = maxAcquiredToken; // the token that falsify() repeats
     }
   }
 
@@ -58,7 +58,7 @@ final class SimulatedLock extends SimulatedObject {
         }
       }
       default -> { // release
-        boolean hasChangedHands = op.stateAtInvocation != token;
+        boolean hasChangedHands = op.savedAtInvocation != token;
         op.failed = holder == NO_HOLDER || hasChangedHands;
         if (!op.failed) {
           holder = NO_HOLDER;
@@ -81,7 +81,7 @@ final class SimulatedLock extends SimulatedObject {
   /** Makes an acquire repeat the token of an earlier, completed acquire. */
   @Override
   boolean falsify(OpenOperation op) {
-    long earlierToken = op.stateAtInvocation;
+    long earlierToken = op.savedAtInvocation;
     if (!op.f.equals("acquire") || op.failed || earlierToken == 0) {
       return false;
     }

@@ -24,7 +24,7 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.stateAtInvocation = lastWriteInvocation;
+    op.savedAtInvocation = lastWriteInvocation;
     op.f =
         switch (random.nextInt(6)) {
           case 0, 1, 2 -> "get";
@@ -62,7 +62,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation op) {
     CompletedPut oldest = completedPuts.peekFirst();
-    long overwriteInvokedAt = op.stateAtInvocation;
+    long overwriteInvokedAt = op.savedAtInvocation;
     if (!op.f.equals("get") || oldest == null || oldest.returnedAt() >= overwriteInvokedAt) {
       return false;
     }

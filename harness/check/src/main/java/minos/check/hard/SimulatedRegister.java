@@ -38,7 +38,7 @@ final class SimulatedRegister extends SimulatedObject {
     int choice = random.nextInt(10); // 0-4: read; 5-7: write; 8-9: cas
     boolean expectsCurrentValue = random.nextInt(10) < 6;
     Object casExpected = expectsCurrentValue ? currentValue : lastReadValue;
-    op.stateAtInvocation = lastWriteInvocation; // kept for falsify()
+    op.savedAtInvocation = lastWriteInvocation; // kept for falsify()
     if (choice < 5) {
       op.f = "read";
       return;
@@ -91,7 +91,7 @@ final class SimulatedRegister extends SimulatedObject {
       return false;
     }
     // When the read began, a write that was invoked at this event had already returned.
-    long overwriteInvokedAt = op.stateAtInvocation;
+    long overwriteInvokedAt = op.savedAtInvocation;
     for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
       Object value = write.getKey();
       boolean wasOverwritten = write.getValue() < overwriteInvokedAt;

@@ -54,7 +54,7 @@ final class SimulatedSet extends SimulatedObject {
     if (op.f.equals("contains")) {
       boolean isStateKnown =
           element.openUpdates == 0 && !element.didLastUpdateOverlap && !element.hasCrashedUpdate;
-      op.stateAtInvocation = isStateKnown ? element.updateCount : UNSURE;
+      op.savedAtInvocation = isStateKnown ? element.updateCount : UNSURE;
       return;
     }
     element.didLastUpdateOverlap = element.openUpdates > 0;
@@ -87,7 +87,7 @@ final class SimulatedSet extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation op) {
     Element element = element(op);
-    long updatesAtInvocation = op.stateAtInvocation;
+    long updatesAtInvocation = op.savedAtInvocation;
     boolean isStateCertain = updatesAtInvocation > 0 && updatesAtInvocation == element.updateCount;
     if (!op.f.equals("contains") || !isStateCertain) {
       return false;

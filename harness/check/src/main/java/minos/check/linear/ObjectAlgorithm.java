@@ -93,7 +93,7 @@ sealed interface ObjectAlgorithm {
   private static SearchInput guidedInput(CallsByObject callsByObject, int key) {
     List<Call> calls =
         Arrays.stream(callsByObject.searchInput(key).calls().op())
-            .mapToObj(op -> CallsByObject.call(callsByObject.columns(), op))
+            .mapToObj(op -> CallsByObject.toModelCall(callsByObject.columns(), op))
             .toList();
     return new CallsByObject(new GuidedEtcdStore(calls), callsByObject.columns()).searchInput(key);
   }

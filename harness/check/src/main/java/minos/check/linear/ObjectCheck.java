@@ -114,7 +114,7 @@ record ObjectCheck(
       return search(input);
     }
     int violatingRank =
-        FirstContradictionFinder.firstWhere(lastRank, rank -> finder.order(rank).isEmpty());
+        FirstContradictionFinder.firstRankWhere(lastRank, rank -> finder.order(rank).isEmpty());
     int violatingOp = finder.calls().op()[finder.calls().callAt(violatingRank)];
     // The finder and the search each number their own calls, so go through the operation.
     int violatingCall = Arrays.binarySearch(input.calls().op(), violatingOp);
@@ -246,9 +246,9 @@ record ObjectCheck(
       SpecializedAlgorithm algorithm,
       SpecializedAlgorithm.Contradiction contradiction) {
     int lastRank = calls.events().length - 1;
-    int guess = FirstContradictionFinder.lastReturn(calls, contradiction.core(), lastRank);
+    int guess = FirstContradictionFinder.lastReturnRank(calls, contradiction.core(), lastRank);
     IntPredicate contradicts = rank -> algorithm.contradiction(rank).isPresent();
-    return FirstContradictionFinder.firstWhere(
+    return FirstContradictionFinder.firstRankWhere(
         contradicts.test(guess) ? guess : lastRank, contradicts);
   }
 

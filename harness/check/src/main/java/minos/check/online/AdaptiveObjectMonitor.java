@@ -146,7 +146,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   /** The estimated memory of the elements kept from discarded operations. */
-  long discardedEffectBytes() {
+  long keptElementBytes() {
     return discardedEffects.estimatedBytes() == 0
         ? 0
         : OBJECT_BYTES + discardedEffects.estimatedBytes();

@@ -252,7 +252,7 @@ final class HistorySegment<S> {
       this.startStates = startStates;
       states = startStates.stream().map(SegmentBoundaryState::state).distinct().toList();
       searchInput = new CallsByObject(model, columns).callsAfterPrefix(model, ONLY_OBJECT, states);
-      calls = searchInput.calls().upToEvent(eventCount);
+      calls = searchInput.calls().beforeHistoryPosition(eventCount);
       for (int call = 0; call < calls.size(); call++) {
         callByInvocationIndex.put(invocationIndices.get(calls.op()[call]), call);
       }
@@ -308,7 +308,7 @@ final class HistorySegment<S> {
     private Set<SegmentBoundaryState<S>> endStatesOf(SegmentSearchResult searchResult) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
       for (ResumeState boundary : searchResult.endStates()) {
-        S state = searchInput.states().apply(boundary.state());
+        S state = searchInput.stateById().apply(boundary.state());
         ends.add(
             new SegmentBoundaryState<>(
                 state,

@@ -147,12 +147,12 @@ public final class LinearizabilityMonitor {
   private void evictOldest() {
     List<AdaptiveObjectMonitor> oldest =
         objects.values().stream()
-            .filter(object -> object.isFullyChecked() && object.discardedEffectBytes() > 0)
+            .filter(object -> object.isFullyChecked() && object.keptElementBytes() > 0)
             .sorted(Comparator.comparingLong(AdaptiveObjectMonitor::lastEventIndex))
             .toList();
     for (AdaptiveObjectMonitor object : oldest) {
       if (discardedEffectBytes > EFFECT_MEMORY_FACTOR * memoryBytes / 2) {
-        discardedEffectBytes -= object.discardedEffectBytes();
+        discardedEffectBytes -= object.keptElementBytes();
         object.evict();
       }
     }
@@ -160,7 +160,7 @@ public final class LinearizabilityMonitor {
 
   private void runAndUpdateTotals(AdaptiveObjectMonitor object, Runnable step) {
     long checkedEventsBefore = object.checkedEvents();
-    long effectBytesBefore = object.discardedEffectBytes();
+    long effectBytesBefore = object.keptElementBytes();
     long postponedBefore = object.postponedBytes();
     step.run();
     long postponedGrowth = object.postponedBytes() - postponedBefore;
@@ -168,7 +168,7 @@ public final class LinearizabilityMonitor {
       object.giveUpIfPostponed();
     }
     checkedEvents += object.checkedEvents() - checkedEventsBefore;
-    discardedEffectBytes += object.discardedEffectBytes() - effectBytesBefore;
+    discardedEffectBytes += object.keptElementBytes() - effectBytesBefore;
     postponedBytes += object.postponedBytes() - postponedBefore;
     if (violation.isEmpty()
         && object.violation().isPresent()

@@ -20,7 +20,7 @@ public sealed interface Certificate {
   List<Operation> operations();
 
   /** The name of the anomaly in two or three words, such as {@code stale read}. */
-  default String rule() {
+  default String anomalyName() {
     return ObjectAnomalyType.of(this).title();
   }
 
@@ -345,11 +345,12 @@ public sealed interface Certificate {
    * @param explanation the explaining sentence
    * @param isTitled whether to prefix the sentence with the rule's name
    */
-  record InProse(String rule, List<Operation> operations, Reason explanation, boolean isTitled)
+  record InProse(
+      String anomalyName, List<Operation> operations, Reason explanation, boolean isTitled)
       implements Certificate {
     /** Creates a certificate from a whole sentence. */
-    public InProse(String rule, List<Operation> operations, String sentence) {
-      this(rule, operations, Reason.of(sentence), /* isTitled= */ false);
+    public InProse(String anomalyName, List<Operation> operations, String sentence) {
+      this(anomalyName, operations, Reason.of(sentence), /* isTitled= */ false);
     }
   }
 

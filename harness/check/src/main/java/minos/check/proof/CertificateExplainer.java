@@ -1,8 +1,8 @@
 package minos.check.proof;
 
-import static minos.check.proof.OperationFormatter.list;
+import static minos.check.proof.OperationFormatter.formatList;
+import static minos.check.proof.OperationFormatter.formatTimes;
 import static minos.check.proof.OperationFormatter.phrase;
-import static minos.check.proof.OperationFormatter.times;
 import static minos.check.proof.OperationFormatter.value;
 import static minos.check.proof.RealTimeOrder.completedAt;
 import static minos.check.proof.RealTimeOrder.invokedAt;
@@ -61,7 +61,7 @@ final class CertificateExplainer {
             ? Reason.of("The object began with %s, and no operation restored it.")
                 .formatted(value(certificate.value()))
             : Reason.of("Origin of %s: %s.")
-                .formatted(value(certificate.value()), list(certificate.sources()));
+                .formatted(value(certificate.value()), formatList(certificate.sources()));
     String replacedFormat =
         certificate.evidence() == Certificate.Overwritten.Evidence.READ
             ? "Then %s, so %s had been replaced at %s at the latest."
@@ -115,19 +115,20 @@ final class CertificateExplainer {
       List<Operation> releases = certificate.sources();
       return List.of(
           Reason.of("The lock was acquired %d times: %s.")
-              .formatted(certificate.removals().size(), list(certificate.removals())),
+              .formatted(certificate.removals().size(), formatList(certificate.removals())),
           releases.isEmpty()
               ? Reason.of("Nobody ever released it.")
               : Reason.of("But it was released at most %s in between: %s.")
-                  .formatted(times(releases.size()), list(releases)));
+                  .formatted(formatTimes(releases.size()), formatList(releases)));
     }
     Reason sourcesSuffix =
-        Reason.of(certificate.sources().isEmpty() ? "" : ": ", list(certificate.sources()));
+        Reason.of(certificate.sources().isEmpty() ? "" : ": ", formatList(certificate.sources()));
     return List.of(
         Reason.of("%s was there %s%s.")
-            .formatted(value(certificate.value()), times(certificate.timesAdded()), sourcesSuffix),
+            .formatted(
+                value(certificate.value()), formatTimes(certificate.timesAdded()), sourcesSuffix),
         Reason.of("But %d operations took it: %s.")
-            .formatted(certificate.removals().size(), list(certificate.removals())));
+            .formatted(certificate.removals().size(), formatList(certificate.removals())));
   }
 
   private static List<Reason> overtaken(Certificate.Overtaken certificate) {
@@ -145,11 +146,11 @@ final class CertificateExplainer {
               .formatted(
                   certificate.openDequeues().size(),
                   certificate.earlierEnqueues().size(),
-                  list(certificate.openDequeues()));
+                  formatList(certificate.openDequeues()));
     }
     return List.of(
         Reason.of("Acknowledged first: %s. Only then did another enqueue begin: %s.")
-            .formatted(list(certificate.earlierEnqueues()), phrase(certificate.enqueue())),
+            .formatted(formatList(certificate.earlierEnqueues()), phrase(certificate.enqueue())),
         Reason.of("But %s. By then, at %s, %s.")
             .formatted(
                 phrase(certificate.dequeue()),
@@ -171,7 +172,7 @@ final class CertificateExplainer {
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
-            .formatted(list(certificate.addsAndRemovals())));
+            .formatted(formatList(certificate.addsAndRemovals())));
   }
 
   private static List<Reason> poppedFromBelow(Certificate.PoppedFromBelow certificate) {

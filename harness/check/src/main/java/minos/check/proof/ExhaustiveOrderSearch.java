@@ -43,12 +43,12 @@ final class ExhaustiveOrderSearch<S> {
    * The result of trying all orders.
    *
    * @param hasLegalOrder whether some order is legal; empty if there were too many to try
-   * @param configurations the number of (placed operations, state) pairs tried
+   * @param configurationCount the number of (placed operations, state) pairs tried
    * @param longestPrefixes the longest legal prefixes, each ending in a different state. Only
    *     operations completed before the non-linearizable operation count toward the length
    */
   record Outcome(
-      Optional<Boolean> hasLegalOrder, int configurations, List<List<Step>> longestPrefixes) {}
+      Optional<Boolean> hasLegalOrder, int configurationCount, List<List<Step>> longestPrefixes) {}
 
   private ExhaustiveOrderSearch(
       Model<S> model, List<Operation> operations, long violationIndex, long maxConfigurations) {
@@ -82,7 +82,7 @@ final class ExhaustiveOrderSearch<S> {
     if (operations.size() > OPERATIONS_MAX) {
       return new Outcome(
           /* hasLegalOrder= */ Optional.empty(),
-          /* configurations= */ 0,
+          /* configurationCount= */ 0,
           /* longestPrefixes= */ List.of());
     }
     boolean foundOrder = searchFrom(model.initial());

@@ -1,10 +1,10 @@
 package minos.check.proof;
 
-import static minos.check.proof.OperationFormatter.additions;
+import static minos.check.proof.OperationFormatter.formatAdditionCount;
+import static minos.check.proof.OperationFormatter.formatList;
+import static minos.check.proof.OperationFormatter.formatTimes;
 import static minos.check.proof.OperationFormatter.joinWithOr;
-import static minos.check.proof.OperationFormatter.list;
 import static minos.check.proof.OperationFormatter.phrase;
-import static minos.check.proof.OperationFormatter.times;
 import static minos.check.proof.OperationFormatter.value;
 
 import java.util.Objects;
@@ -45,7 +45,7 @@ enum ObjectAnomalyType {
                   phrase(it.reader()),
                   OperationFormatter.whichClause(it),
                   OperationFormatter.typeName(it.value()),
-                  list(it.writes()),
+                  formatList(it.writes()),
                   OperationFormatter.typeName(
                       OperationEffects.writtenValue(it.writes().getFirst())))),
   READ_TOO_EARLY(
@@ -58,7 +58,7 @@ enum ObjectAnomalyType {
                   phrase(it.reader()),
                   value(it.value()),
                   OperationFormatter.verbForWrite(it),
-                  list(it.writes()))),
+                  formatList(it.writes()))),
   LOCK_NEVER_ACQUIRED(
       "a lock released that was free",
       Certificate.UnwrittenValue.class,
@@ -126,7 +126,8 @@ enum ObjectAnomalyType {
       it -> it.excessRemoval().f().equals("cas"),
       it ->
           Reason.of("%s, but %s was there only %s: one of them overwrote the other")
-              .formatted(list(it.removals()), value(it.value()), times(it.timesAdded()))),
+              .formatted(
+                  formatList(it.removals()), value(it.value()), formatTimes(it.timesAdded()))),
   LOCK_HELD_TWICE(
       "a lock held twice",
       Certificate.RemovedTooOften.class,
@@ -135,23 +136,24 @@ enum ObjectAnomalyType {
       it ->
           Reason.of("%s, but %s in between")
               .formatted(
-                  list(it.removals()),
+                  formatList(it.removals()),
                   it.timesAdded() == 1
                       ? "nobody released it"
-                      : "it was released only " + times(it.timesAdded() - 1))),
+                      : "it was released only " + formatTimes(it.timesAdded() - 1))),
   LOCK_RELEASED_TWICE(
       "a lock released that was free",
       Certificate.RemovedTooOften.class,
       it -> it.excessRemoval().f().equals("release"),
       it ->
           Reason.of("%s, but it was acquired only %s")
-              .formatted(list(it.removals()), times(it.timesAdded()))),
+              .formatted(formatList(it.removals()), formatTimes(it.timesAdded()))),
   TAKEN_TWICE(
       "taken twice",
       Certificate.RemovedTooOften.class,
       it ->
           Reason.of("%s, but %s was added only %s")
-              .formatted(list(it.removals()), value(it.value()), times(it.timesAdded()))),
+              .formatted(
+                  formatList(it.removals()), value(it.value()), formatTimes(it.timesAdded()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
@@ -189,7 +191,7 @@ enum ObjectAnomalyType {
       Certificate.NotSmallest.class,
       it ->
           Reason.of("%s, although a smaller value was in the queue all the time: %s")
-              .formatted(phrase(it.dequeue()), list(it.addsAndRemovals()))),
+              .formatted(phrase(it.dequeue()), formatList(it.addsAndRemovals()))),
   UNDER_ANOTHER(
       "wrong order",
       Certificate.PoppedFromBelow.class,
@@ -206,7 +208,7 @@ enum ObjectAnomalyType {
       Certificate.PoppedFromBelow.class,
       it ->
           Reason.of("%s, but at least one of these values was below another one when it was popped")
-              .formatted(list(it.pops()))),
+              .formatted(formatList(it.pops()))),
   NOT_LAST_IN(
       "wrong order",
       Certificate.NoOrder.class,
@@ -278,7 +280,7 @@ enum ObjectAnomalyType {
       it -> it.baseline().isPresent() && !it.isTooHigh(),
       it ->
           Reason.of("%s, although an earlier read found more and nothing was subtracted: %s")
-              .formatted(phrase(it.read()), list(it.baseline().stream().toList()))),
+              .formatted(phrase(it.read()), formatList(it.baseline().stream().toList()))),
   TOO_MANY(
       "more than was added",
       Certificate.Miscounted.class,
@@ -287,13 +289,13 @@ enum ObjectAnomalyType {
           Reason.of("%s, but %s had begun by then")
               .formatted(
                   phrase(it.read()),
-                  it.bound() == 0 ? "no addition" : "only " + additions(it.bound()))),
+                  it.bound() == 0 ? "no addition" : "only " + formatAdditionCount(it.bound()))),
   LOST_ADDITIONS(
       "lost additions",
       Certificate.Miscounted.class,
       it ->
           Reason.of("%s, although at least %s had completed before that read began")
-              .formatted(phrase(it.read()), additions(it.bound()))),
+              .formatted(phrase(it.read()), formatAdditionCount(it.bound()))),
 
   REPEATED_ELEMENT(
       "duplicate element",
@@ -372,6 +374,7 @@ enum ObjectAnomalyType {
     if (certificate instanceof Certificate.InProse inProse && !inProse.isTitled()) {
       return Reason.of(key == null ? "" : "key " + key + ": ", description);
     }
-    return Reason.of(certificate.rule(), key == null ? "" : " on key " + key, ": ", description);
+    return Reason.of(
+        certificate.anomalyName(), key == null ? "" : " on key " + key, ": ", description);
   }
 }

@@ -77,7 +77,7 @@ public final class OperationFormatter {
    * Lists operations, at most a few: {@code process 1 wrote 1 (ops 0-1), process 2 wrote 2 (ops
    * 2-3) and 7 more}.
    */
-  static Reason list(List<Operation> operations) {
+  static Reason formatList(List<Operation> operations) {
     List<Reason> named =
         operations.stream().limit(LISTED_OPERATIONS_MAX).map(OperationFormatter::phrase).toList();
     int omittedCount = operations.size() - named.size();
@@ -99,7 +99,7 @@ public final class OperationFormatter {
             .filter(operation -> operation.invocation().value() != null)
             .toList();
     return Reason.of("%s, although it was never empty during that %s: %s")
-        .formatted(phrase(certificate.dequeue()), certificate.dequeue().f(), list(additions));
+        .formatted(phrase(certificate.dequeue()), certificate.dequeue().f(), formatList(additions));
   }
 
   private static String describeAction(Operation operation) {
@@ -216,11 +216,11 @@ public final class OperationFormatter {
   }
 
   /** Formats a number of times: {@code once}, or {@code 3 times}. */
-  static String times(int count) {
+  static String formatTimes(int count) {
     return count == 1 ? "once" : count + " times";
   }
 
-  static String additions(long count) {
+  static String formatAdditionCount(long count) {
     return count == 1 ? "1 addition" : count + " additions";
   }
 

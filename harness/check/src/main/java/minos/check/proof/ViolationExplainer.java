@@ -38,7 +38,7 @@ public final class ViolationExplainer {
   public static List<Reason> explainInFull(
       Model<?> model, Certificate certificate, Operation refused, List<Operation> history) {
     List<Reason> lines = new ArrayList<>();
-    lines.add(Reason.of("Cause: " + certificate.rule() + "."));
+    lines.add(Reason.of("Cause: " + certificate.anomalyName() + "."));
     lines.addAll(CertificateExplainer.explain(certificate));
     lines.addAll(describeTriedOrders(model, certificate, refused));
     describeUnknownOutcomes(refused, history).ifPresent(lines::add);
@@ -85,8 +85,8 @@ public final class ViolationExplainer {
                     + " tried).")
             .formatted(
                 operations.size(),
-                outcome.configurations(),
-                outcome.configurations() == 1 ? "" : "s"));
+                outcome.configurationCount(),
+                outcome.configurationCount() == 1 ? "" : "s"));
     for (List<Step> prefix : outcome.longestPrefixes()) {
       if (!prefix.isEmpty()) {
         boolean isFirstPrefix = lines.size() == 1; // only the heading so far
@@ -158,10 +158,10 @@ public final class ViolationExplainer {
             ? Reason.of(
                     "One operation of unknown outcome may have happened at any time, but cannot"
                         + " explain this: %s.")
-                .formatted(OperationFormatter.list(unknown))
+                .formatted(OperationFormatter.formatList(unknown))
             : Reason.of(
                     "%d operations of unknown outcome may have happened at any time, but cannot"
                         + " explain this: %s.")
-                .formatted(unknown.size(), OperationFormatter.list(unknown)));
+                .formatted(unknown.size(), OperationFormatter.formatList(unknown)));
   }
 }

@@ -90,7 +90,8 @@ public final class ContradictionShrinker {
     core.stream()
         .filter(call -> isWriter(register, call))
         .filter(call ->
-            register.written(calls.kind()[call]) != readValue && calls.precedes(call, refusedCall))
+            register.writtenValue(calls.kind()[call]) != readValue
+                && calls.precedes(call, refusedCall))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
         .ifPresent(kept::set);
@@ -101,7 +102,7 @@ public final class ContradictionShrinker {
   }
 
   private boolean isWriter(RegisterTransitions register, int call) {
-    return register.written(calls.kind()[call]) != WRITES_NOTHING;
+    return register.writtenValue(calls.kind()[call]) != WRITES_NOTHING;
   }
 
   private boolean removeChunks(int chunkSize) {

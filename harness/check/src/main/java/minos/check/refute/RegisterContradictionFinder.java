@@ -63,7 +63,7 @@ final class RegisterContradictionFinder {
   }
 
   private int written(int call) {
-    return register.written(calls.kind()[call]);
+    return register.writtenValue(calls.kind()[call]);
   }
 
   private boolean writes(int call) {

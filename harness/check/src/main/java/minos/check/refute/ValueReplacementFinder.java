@@ -41,7 +41,7 @@ final class ValueReplacementFinder {
    */
   ValueReplacementFinder(Calls calls, RegisterTransitions register, BitSet evidenceCalls) {
     this.calls = calls;
-    written = Arrays.stream(calls.kind()).map(register::written).toArray();
+    written = Arrays.stream(calls.kind()).map(register::writtenValue).toArray();
     int rankCount = 2 * calls.size() + 1;
     firstReturn = new int[rankCount + 1];
     firstReadValue = new int[rankCount + 1];

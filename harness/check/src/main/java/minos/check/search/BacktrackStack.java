@@ -125,7 +125,7 @@ final class BacktrackStack {
         configurations, (size - 1) * wordsPerConfiguration, target, 0, wordsPerConfiguration);
   }
 
-  long bytes() {
+  long memoryBytes() {
     long ints = (long) positions.length + choiceEnds.length + nextChoiceIndices.length;
     long longs = (long) configurations.length + choices.length;
     return Integer.BYTES * ints + Long.BYTES * longs;

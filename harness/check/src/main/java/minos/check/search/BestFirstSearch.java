@@ -258,7 +258,7 @@ final class BestFirstSearch {
   private boolean tryCrashedCall(int candidateIndex, CallGroup callGroup) {
     int kind = moves.crashedCalls().candidateKind(candidateIndex);
     int ageInEvents =
-        moves.openCalls().returned(OpenCalls.RETURNING)
+        moves.openCalls().returnPosition(OpenCalls.RETURNING)
             - calls.invoked()[moves.crashedCalls().lastInvoked(kind)];
     CallGroup groupByAge =
         ageInEvents <= RECENT_EVENTS ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
@@ -290,7 +290,7 @@ final class BestFirstSearch {
       if (calls.isInvocationAt(at)) {
         moves.invoke(calls.callAt(at));
       } else {
-        moves.openCalls().removeFirst();
+        moves.openCalls().removeReturningCall();
       }
     }
     if (target != position) {

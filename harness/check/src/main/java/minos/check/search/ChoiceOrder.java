@@ -130,7 +130,7 @@ final class ChoiceOrder {
 
   /** The register value that calls of this kind write; {@code ANY} if they write none. */
   private int written(int kind) {
-    return transitions instanceof RegisterTransitions register ? register.written(kind) : ANY;
+    return transitions instanceof RegisterTransitions register ? register.writtenValue(kind) : ANY;
   }
 
   private boolean isBlindWrite(int kind) {

@@ -100,7 +100,7 @@ final class CrashedCalls {
     if (mayRetire && transitions instanceof RegisterTransitions register) {
       int[] lastNeededByValue = register.lastNeededRanks(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {
-        int written = register.written(kind);
+        int written = register.writtenValue(kind);
         boolean writesNothing = written == RegisterTransitions.ANY;
         lastUse[kind] = writesNothing ? -1 : lastNeededByValue[written];
       }
@@ -177,7 +177,7 @@ final class CrashedCalls {
   }
 
   /** Undoes the retirements made after this event. */
-  void rewind(int rank) {
+  void undoRetirementsAfter(int rank) {
     while (retiredCount > 0 && lastUseByKind[retirementOrder[retiredCount - 1]] >= rank) {
       int kind = retirementOrder[--retiredCount];
       for (int bit = firstBitOfKind[kind]; bit < firstBitOfKind[kind + 1]; bit++) {
@@ -215,7 +215,7 @@ final class CrashedCalls {
       changed = false;
       for (int i = 0; i < activeCount; i++) {
         int kind = activeKinds[i];
-        boolean writesWantedValue = valueWantedInRound[register.written(kind)] == round;
+        boolean writesWantedValue = valueWantedInRound[register.writtenValue(kind)] == round;
         if (writesWantedValue && kindChosenInRound[kind] != round) {
           kindChosenInRound[kind] = round;
           candidateKinds[candidateCount++] = kind;

@@ -233,7 +233,7 @@ final class FrontierSearch {
     if (!expandAll()) {
       return false;
     }
-    moves.openCalls().removeFirst();
+    moves.openCalls().removeReturningCall();
     SearchConfigurationSet spare = frontier;
     frontier = nextFrontier;
     nextFrontier = spare;

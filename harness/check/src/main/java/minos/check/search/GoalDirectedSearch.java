@@ -268,7 +268,7 @@ final class GoalDirectedSearch {
   }
 
   private long bytes() {
-    return seen.bytes() + choicePoints.bytes() + moves.estimatedBytes();
+    return seen.bytes() + choicePoints.memoryBytes() + moves.estimatedBytes();
   }
 
   /**
@@ -294,7 +294,7 @@ final class GoalDirectedSearch {
       }
       hasPruned |= canStillBeLinearized;
       moves.applyReturn(current);
-      openCalls.removeFirst();
+      openCalls.removeReturningCall();
     }
   }
 
@@ -347,7 +347,7 @@ final class GoalDirectedSearch {
     int move = BacktrackStack.move(choice);
     if (move == BacktrackStack.RETURN) {
       moves.applyReturn(current);
-      openCalls.removeFirst();
+      openCalls.removeReturningCall();
       position++;
     } else {
       int state = transitions.step(SearchMoves.state(current), kind);

@@ -14,7 +14,7 @@ final class OpenCalls {
   static final int RETURNING = 0;
 
   private final int[] kindOf;
-  private final int[] returned;
+  private final int[] returnPosition;
   private final int[] slotOf;
   private final int[] calls;
   private final int[] previousSlotOfKind;
@@ -40,7 +40,7 @@ final class OpenCalls {
   OpenCalls(Calls allCalls, boolean[] needsExactMatch) {
     this.needsExactMatch = needsExactMatch;
     kindOf = allCalls.kind();
-    returned = allCalls.returned();
+    returnPosition = allCalls.returned();
     slotOf = new int[allCalls.size()];
     latestSlotOfKind = new int[allCalls.kindCount()];
     passOfLatestSlot = new int[allCalls.kindCount()];
@@ -93,7 +93,7 @@ final class OpenCalls {
 
   void add(int call) {
     int at = size++;
-    while (at > 0 && returned[calls[at - 1]] > returned[call]) {
+    while (at > 0 && returnPosition[calls[at - 1]] > returnPosition[call]) {
       calls[at] = calls[at - 1];
       at--;
     }
@@ -113,7 +113,7 @@ final class OpenCalls {
     areKindsLinked = false;
   }
 
-  /** Undoes {@link #removeFirst}. */
+  /** Undoes {@link #removeReturningCall}. */
   void addFirst(int call) {
     System.arraycopy(calls, 0, calls, 1, size++);
     calls[0] = call;
@@ -122,7 +122,7 @@ final class OpenCalls {
   }
 
   /** Removes the call that returns now, which is the first. */
-  void removeFirst() {
+  void removeReturningCall() {
     System.arraycopy(calls, 1, calls, 0, --size);
     areKindsLinked = false;
   }
@@ -144,8 +144,8 @@ final class OpenCalls {
   }
 
   /** The position of the call's return among all events. */
-  int returned(int i) {
-    return returned[calls[i]];
+  int returnPosition(int i) {
+    return returnPosition[calls[i]];
   }
 
   int slotOfCall(int call) {

@@ -219,7 +219,7 @@ final class SearchMoves {
       }
     }
     nextReturnRank = calls.returned()[calls.callAt(to)];
-    crashed.rewind(nextReturnRank);
+    crashed.undoRetirementsAfter(nextReturnRank);
   }
 
   void prepareReturn(int call) {
@@ -303,7 +303,8 @@ final class SearchMoves {
   /** Whether a later call may read the returning write's value. */
   boolean isReturningWriteNeeded() {
     return !(transitions instanceof RegisterTransitions register)
-        || lastReadRankByValue[register.written(open.kind(OpenCalls.RETURNING))] > nextReturnRank;
+        || lastReadRankByValue[register.writtenValue(open.kind(OpenCalls.RETURNING))]
+            > nextReturnRank;
   }
 
   /** Clears the returning call's bits, which frees its slot. */

@@ -73,7 +73,7 @@ record SingleValueRefutation(
     int[] written = new int[calls.size()];
     for (int call = 0; call < expected.length; call++) {
       expected[call] = toTwoValues(transitions.expected(calls.kind()[call]), value);
-      int writtenValue = toTwoValues(transitions.written(calls.kind()[call]), value);
+      int writtenValue = toTwoValues(transitions.writtenValue(calls.kind()[call]), value);
       boolean changesNothing = writtenValue == expected[call];
       written[call] = changesNothing ? WRITES_NOTHING : writtenValue;
     }

@@ -50,7 +50,7 @@ final class ValueReachabilityCheck {
     round++;
     availableInRound[SearchMoves.state(configuration)] = round;
     for (int i = 0; i < open.size(); i++) {
-      int written = register.written(open.kind(i));
+      int written = register.writtenValue(open.kind(i));
       if (written != RegisterTransitions.ANY && moves.isPending(configuration, i)) {
         availableInRound[written] = round;
       }
@@ -58,7 +58,7 @@ final class ValueReachabilityCheck {
     for (int i = 0; i < crashed.activeCount(); i++) {
       int kind = crashed.activeKind(i);
       if (moves.hasUnusedCrashed(configuration, kind)) {
-        availableInRound[register.written(kind)] = round;
+        availableInRound[register.writtenValue(kind)] = round;
       }
     }
     for (int i = 0; i < open.size(); i++) {
@@ -66,7 +66,7 @@ final class ValueReachabilityCheck {
       if (expected != RegisterTransitions.ANY
           && availableInRound[expected] != round
           && moves.isPending(configuration, i)
-          && !isWriteInvokedBetween(expected, rank, open.returned(i))) {
+          && !isWriteInvokedBetween(expected, rank, open.returnPosition(i))) {
         return false;
       }
     }

@@ -43,13 +43,13 @@ public final class FirstContradictionFinder {
   }
 
   /** Like {@link #find}, with a boolean test. */
-  public static int firstWhere(int knownRank, IntPredicate contradicts) {
+  public static int firstRankWhere(int knownRank, IntPredicate contradicts) {
     return find(
         knownRank, rank -> contradicts.test(rank) ? OptionalInt.of(rank) : OptionalInt.empty());
   }
 
   /** The rank of the last return among the contradicting calls, at most {@code maxRank}. */
-  public static int lastReturn(Calls calls, BitSet core, int maxRank) {
+  public static int lastReturnRank(Calls calls, BitSet core, int maxRank) {
     int last = core.stream().map(call -> calls.returned()[call]).max().orElseThrow();
     return Math.min(last, maxRank);
   }

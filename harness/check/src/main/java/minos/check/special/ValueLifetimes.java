@@ -12,7 +12,7 @@ import minos.history.Indices;
 /**
  * When each value of a queue or stack was put (added) and taken (removed). Only the events up to
  * {@code lastRank} are visible; a rank is the position of an event. Moment n lies between events n
- * and n + 1. Calls and values are numbered, and methods such as {@link #putBegan} return ranks.
+ * and n + 1. Calls and values are numbered, and methods such as {@link #putInvokedAt} return ranks.
  *
  * <p>A value is certainly present from its put's return to its take's invocation. If the take is
  * invoked first, that interval is empty.
@@ -86,7 +86,7 @@ public final class ValueLifetimes {
         call++) {
       int value = valueCalls.valueByCall()[call];
       if (tookValue(call) && returnedAt(call) != Calls.NEVER) {
-        if (putCall(value) == NONE || putBegan(value) > returnedAt(call)) {
+        if (putCall(value) == NONE || putInvokedAt(value) > returnedAt(call)) {
           return Optional.of(valueCalls.takenBeforePut(call));
         }
         if (takeByValue[value] != NONE) {
@@ -112,7 +112,7 @@ public final class ValueLifetimes {
   public int[] valuesWhere(IntPredicate test) {
     return Indices.where(
         takeByValue.length,
-        value -> putCall(value) != NONE && putBegan(value) <= lastRank && test.test(value));
+        value -> putCall(value) != NONE && putInvokedAt(value) <= lastRank && test.test(value));
   }
 
   public int putCall(int value) {
@@ -123,26 +123,26 @@ public final class ValueLifetimes {
     return takeByValue[value];
   }
 
-  public int putBegan(int value) {
+  public int putInvokedAt(int value) {
     return calls.invoked()[valueCalls.putByValue()[value]];
   }
 
-  public int putEnded(int value) {
+  public int putReturnedAt(int value) {
     return returnedAt(valueCalls.putByValue()[value]);
   }
 
   /** The invocation of the value's take; {@link Calls#NEVER} if there is none. */
-  public int takeBegan(int value) {
+  public int takeInvokedAt(int value) {
     return takeByValue[value] == NONE ? Calls.NEVER : calls.invoked()[takeByValue[value]];
   }
 
-  public int takeEnded(int value) {
+  public int takeReturnedAt(int value) {
     return takeByValue[value] == NONE ? Calls.NEVER : returnedAt(takeByValue[value]);
   }
 
   /** The first moment at which both the value's put and its take have begun. */
   public int earliestTake(int value) {
-    return Math.max(putBegan(value), takeBegan(value));
+    return Math.max(putInvokedAt(value), takeInvokedAt(value));
   }
 
   /**
@@ -153,8 +153,8 @@ public final class ValueLifetimes {
   public int[] presentCountsByMoment(int[] values) {
     int[] changes = new int[endMoment() + 1];
     for (int value : values) {
-      changes[putEnded(value)]++;
-      changes[Math.min(endMoment(), takeBegan(value))]--;
+      changes[putReturnedAt(value)]++;
+      changes[Math.min(endMoment(), takeInvokedAt(value))]--;
     }
     // Prefix sums turn the changes into counts.
     for (int moment = 1; moment < changes.length; moment++) {
@@ -165,12 +165,12 @@ public final class ValueLifetimes {
 
   /** Whether the value's put returned before its take began. */
   public boolean isCertainlyPresent(int value) {
-    return putEnded(value) < takeBegan(value);
+    return putReturnedAt(value) < takeInvokedAt(value);
   }
 
   /** Whether the value's put or take has returned. */
   public boolean hasCompletedCall(int value) {
-    return putEnded(value) != Calls.NEVER || takeEnded(value) != Calls.NEVER;
+    return putReturnedAt(value) != Calls.NEVER || takeReturnedAt(value) != Calls.NEVER;
   }
 
   /** The completed takes that found the object empty. */
@@ -183,23 +183,23 @@ public final class ValueLifetimes {
   /**
    * A smallest subset of values whose lifetimes cover {@code [from, to)}; empty if there is none.
    *
-   * @param values the candidates, sorted by {@link #putEnded}
+   * @param values the candidates, sorted by {@link #putReturnedAt}
    */
   public int[] minimalCover(int[] values, int from, int to) {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
       int longestLived = NO_VALUE;
-      for (; next < values.length && putEnded(values[next]) <= moment; next++) {
-        if (longestLived == NO_VALUE || takeBegan(values[next]) > takeBegan(longestLived)) {
+      for (; next < values.length && putReturnedAt(values[next]) <= moment; next++) {
+        if (longestLived == NO_VALUE || takeInvokedAt(values[next]) > takeInvokedAt(longestLived)) {
           longestLived = values[next];
         }
       }
-      if (longestLived == NO_VALUE || takeBegan(longestLived) <= moment) {
+      if (longestLived == NO_VALUE || takeInvokedAt(longestLived) <= moment) {
         return new int[0];
       }
       chosen.add(longestLived);
-      moment = takeBegan(longestLived);
+      moment = takeInvokedAt(longestLived);
     }
     return chosen.build().toArray();
   }
@@ -221,7 +221,7 @@ public final class ValueLifetimes {
 
   /** The values with a completed put but no known take. */
   public int[] neverTaken() {
-    return valuesWhere(value -> takeByValue[value] == NONE && putEnded(value) != Calls.NEVER);
+    return valuesWhere(value -> takeByValue[value] == NONE && putReturnedAt(value) != Calls.NEVER);
   }
 
   /** Assumes that a call of unknown outcome took a value. */
@@ -232,7 +232,7 @@ public final class ValueLifetimes {
   /** The latest visible return among the takes of these values. */
   public int lastTakeReturn(int[] values) {
     return IntStream.of(values)
-        .map(this::takeEnded)
+        .map(this::takeReturnedAt)
         .filter(event -> event != Calls.NEVER)
         .max()
         .orElse(Calls.NEVER);

@@ -82,7 +82,7 @@ public record BoundedStaleness(
     }
     try {
       IntPredicate isRead =
-          op -> history.isOk(op) && model.onlyReads(CallsByObject.call(model, history, op));
+          op -> history.isOk(op) && model.onlyReads(CallsByObject.toModelCall(model, history, op));
       Columns backdated = history.withEarlierBegins(isRead, maxAge.get().toNanos());
       return withReasonPrefix(name, reasonPrefix, baseChecker.check(backdated, budget));
     } catch (IllegalArgumentException e) {
@@ -115,7 +115,7 @@ public record BoundedStaleness(
         example.refused(),
         example.possible(),
         new Certificate.InProse(
-            example.certificate().rule(),
+            example.certificate().anomalyName(),
             example.certificate().operations(),
             Reason.of(reasonPrefix, ViolationExplainer.sentence(example.certificate())),
             /* isTitled= */ false));

@@ -59,7 +59,7 @@ final class CommitTimeSearch<S> {
         boolean picksAtRandom = random.nextInt(4) == 0;
         backtrack(picksAtRandom ? nextOkOps[random.nextInt(nextOkOps.length)] : firstToComplete);
       } else {
-        order.add(process);
+        order.appendNextOperationOf(process);
       }
     }
     return false;
@@ -75,8 +75,8 @@ final class CommitTimeSearch<S> {
   private int chooseProcess(int[] nextOkOps, int now, int slack) {
     int chosen = Interleaving.NONE;
     int earliest = Integer.MAX_VALUE;
-    for (int process = 0; process < history.sequences().size(); process++) {
-      int update = order.next(process);
+    for (int process = 0; process < history.operationsOfEachProcess().size(); process++) {
+      int update = order.nextOperationOf(process);
       if (update != Interleaving.NONE
           && history.invokedAt(update) - slack < now
           && order.isLegalNext(update)) {
@@ -134,13 +134,13 @@ final class CommitTimeSearch<S> {
         updatesToUndo--;
       }
     }
-    for (int process = 0; process < history.sequences().size(); process++) {
-      int next = order.next(process);
+    for (int process = 0; process < history.operationsOfEachProcess().size(); process++) {
+      int next = order.nextOperationOf(process);
       if (next != Interleaving.NONE && history.object(next) == object) {
         resetGuess(next);
       }
     }
-    order.shrinkTo(keptLength);
+    order.undoToLength(keptLength);
   }
 
   /**
@@ -150,7 +150,8 @@ final class CommitTimeSearch<S> {
     commitTimes.remove(update);
     if (!history.isOk(update) && random.nextBoolean()) {
       commitTimes.put(
-          update, history.invokedAt(update) + random.nextInt(2 * history.sequences().size()));
+          update,
+          history.invokedAt(update) + random.nextInt(2 * history.operationsOfEachProcess().size()));
     }
   }
 

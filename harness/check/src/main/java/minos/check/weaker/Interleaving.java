@@ -64,14 +64,14 @@ final class Interleaving<S> {
 
   Interleaving(OperationsByProcess<S> history) {
     this.history = history;
-    nextIndexByProcess = new int[history.sequences().size()];
+    nextIndexByProcess = new int[history.operationsOfEachProcess().size()];
     currentStates = new int[history.objectCount()];
     Arrays.fill(currentStates, intern(history.model().initial()));
     processes = new int[history.size()];
     operations = new int[history.size()];
     statesBefore = new int[history.size()];
     history
-        .sequences()
+        .operationsOfEachProcess()
         .forEach(processOperations ->
             Arrays.stream(processOperations)
                 .forEach(operation -> setPending(operation, /* isPending= */ true)));
@@ -87,8 +87,8 @@ final class Interleaving<S> {
   }
 
   /** The next operation of a process; {@link #NONE} after its last one. */
-  int next(int process) {
-    int[] processOperations = history.sequences().get(process);
+  int nextOperationOf(int process) {
+    int[] processOperations = history.operationsOfEachProcess().get(process);
     return nextIndexByProcess[process] < processOperations.length
         ? processOperations[nextIndexByProcess[process]]
         : NONE;
@@ -124,10 +124,10 @@ final class Interleaving<S> {
   /** Appends all legal reads, which is always safe. */
   void addLegalReads() {
     for (int process = 0; process < nextIndexByProcess.length; process++) {
-      while (next(process) != NONE
-          && history.onlyReads(next(process))
-          && isLegalNext(next(process))) {
-        add(process);
+      while (nextOperationOf(process) != NONE
+          && history.onlyReads(nextOperationOf(process))
+          && isLegalNext(nextOperationOf(process))) {
+        appendNextOperationOf(process);
       }
     }
   }
@@ -138,7 +138,7 @@ final class Interleaving<S> {
    */
   int[] nextOkOperations() {
     return IntStream.range(0, nextIndexByProcess.length)
-        .map(this::next)
+        .map(this::nextOperationOf)
         .filter(next -> next != NONE && history.isOk(next))
         .toArray();
   }
@@ -148,8 +148,8 @@ final class Interleaving<S> {
   }
 
   /** Appends a process's next operation, which must be legal. */
-  void add(int process) {
-    int operation = next(process);
+  void appendNextOperationOf(int process) {
+    int operation = nextOperationOf(process);
     processes[size] = process;
     operations[size] = operation;
     statesBefore[size++] = currentStates[history.object(operation)];
@@ -157,7 +157,7 @@ final class Interleaving<S> {
   }
 
   /** Undoes operations until the order has the given length. */
-  void shrinkTo(int length) {
+  void undoToLength(int length) {
     while (size > length) {
       int process = processes[--size];
       advanceOrUndo(process, /* delta= */ -1, operations[size], statesBefore[size]);

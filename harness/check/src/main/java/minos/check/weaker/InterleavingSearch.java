@@ -21,7 +21,7 @@ final class InterleavingSearch<S> {
   enum Outcome {
     FOUND,
     /** No order exists. */
-    NONE,
+    NO_ORDER,
     /** The search ran out of steps or memory. */
     STOPPED
   }
@@ -68,9 +68,9 @@ final class InterleavingSearch<S> {
       }
       configurationCount++;
       Branch branch = path.getFirst();
-      order.shrinkTo(branch.orderLength());
+      order.undoToLength(branch.orderLength());
       if (!branch.untriedProcesses().isEmpty()) {
-        order.add(branch.untriedProcesses().removeFirst());
+        order.appendNextOperationOf(branch.untriedProcesses().removeFirst());
         pushBranch();
         continue;
       }
@@ -85,17 +85,19 @@ final class InterleavingSearch<S> {
 
       deadEnds.add(path.pop().fingerprint());
     }
-    return path.isEmpty() ? Outcome.NONE : Outcome.FOUND;
+    return path.isEmpty() ? Outcome.NO_ORDER : Outcome.FOUND;
   }
 
   private void pushBranch() {
     order.addLegalReads();
     if (!deadEnds.contains(order.fingerprint())) {
       Deque<Integer> candidateProcesses = new ArrayDeque<>();
-      IntStream.range(0, history.sequences().size())
-          .filter(process -> isWorthTrying(order.next(process)))
+      IntStream.range(0, history.operationsOfEachProcess().size())
+          .filter(process -> isWorthTrying(order.nextOperationOf(process)))
           .boxed()
-          .sorted(Comparator.comparingInt(process -> history.completedAt(order.next(process))))
+          .sorted(
+              Comparator.comparingInt(
+                  process -> history.completedAt(order.nextOperationOf(process))))
           .forEach(candidateProcesses::add);
       path.push(new Branch(order.size(), order.fingerprint(), candidateProcesses));
     }

@@ -33,7 +33,7 @@ final class OperationsByProcess<S> {
 
   private final Map<Call, Integer> idByCall = new HashMap<>();
   private boolean areRegisters;
-  private final List<int[]> sequences = new ArrayList<>();
+  private final List<int[]> operationsOfEachProcess = new ArrayList<>();
   private int size;
   private int okCount;
 
@@ -65,12 +65,12 @@ final class OperationsByProcess<S> {
     }
     byProcess
         .values()
-        .forEach(
-            sequence -> sequences.add(sequence.stream().mapToInt(Integer::intValue).toArray()));
+        .forEach(sequence ->
+            operationsOfEachProcess.add(sequence.stream().mapToInt(Integer::intValue).toArray()));
   }
 
   private void recordCall(int operation) {
-    Call call = CallsByObject.call(model, columns, operation);
+    Call call = CallsByObject.toModelCall(model, columns, operation);
     onlyReads[operation] = CallsByObject.onlyReads(model, call, columns, operation);
     calls[operation] = call;
     callIds[operation] = idByCall.computeIfAbsent(call, unused -> idByCall.size());
@@ -92,8 +92,8 @@ final class OperationsByProcess<S> {
   }
 
   /** For each process, its operations. */
-  List<int[]> sequences() {
-    return sequences;
+  List<int[]> operationsOfEachProcess() {
+    return operationsOfEachProcess;
   }
 
   int objectCount() {
@@ -131,13 +131,13 @@ final class OperationsByProcess<S> {
    */
   OptionalInt firstImpossibleRead() {
     Set<List<Object>> written = new HashSet<>();
-    sequences.stream()
+    operationsOfEachProcess.stream()
         .flatMapToInt(Arrays::stream)
         .forEach(op ->
             access(op)
                 .filter(Access::leaves)
                 .ifPresent(write -> written.add(valueKey(op, write.left()))));
-    return sequences.stream()
+    return operationsOfEachProcess.stream()
         .flatMapToInt(sequence -> firstImpossibleReadIn(sequence, written).stream())
         .min();
   }

@@ -80,7 +80,7 @@ final class RegistersAsTransactions {
   }
 
   private static IntStream operations(OperationsByProcess<?> byProcess) {
-    return byProcess.sequences().stream().flatMapToInt(Arrays::stream);
+    return byProcess.operationsOfEachProcess().stream().flatMapToInt(Arrays::stream);
   }
 
   private static boolean hasUniquePlainValues(OperationsByProcess<?> byProcess, OneValue model) {

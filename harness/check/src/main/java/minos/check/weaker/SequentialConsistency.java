@@ -98,7 +98,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     int turnsLeftAfterOom = TURNS_AFTER_OOM;
     do {
       InterleavingSearch.Outcome outcome = exhaustiveSearch.run(STEPS_PER_TURN);
-      if (outcome == InterleavingSearch.Outcome.NONE) {
+      if (outcome == InterleavingSearch.Outcome.NO_ORDER) {
         return invalidVerdict(history, byProcess, exhaustiveSearch);
       }
       if (outcome == InterleavingSearch.Outcome.FOUND

@@ -12,9 +12,10 @@ import minos.model.Model;
  * 2005). Its state lists the base model's states that a read may return. The last of them is the
  * current one, to which changes apply.
  *
- * @param versions how many changes a read may be behind
+ * @param maxChangesBehind how many changes a read may be behind
  */
-record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedModel<List<S>> {
+record StaleReadModel<S>(Model<S> baseModel, int maxChangesBehind)
+    implements DerivedModel<List<S>> {
 
   @Override
   public String name() {
@@ -42,7 +43,7 @@ record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedMod
     }
     List<S> longer = new ArrayList<>(states);
     longer.add(next);
-    int oldestReadable = Math.max(0, longer.size() - 1 - versions);
+    int oldestReadable = Math.max(0, longer.size() - 1 - maxChangesBehind);
     return List.copyOf(longer.subList(oldestReadable, longer.size()));
   }
 

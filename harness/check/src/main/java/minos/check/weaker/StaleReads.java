@@ -42,7 +42,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
               history.isOk(op)
                   && baseChecker
                       .model()
-                      .onlyReads(CallsByObject.call(baseChecker.model(), history, op));
+                      .onlyReads(CallsByObject.toModelCall(baseChecker.model(), history, op));
       Verdict stateVerdict = checkStates(history, isOkRead, budget);
       if (!checksSessions || stateVerdict.validity() == Validity.INVALID) {
         return stateVerdict;

@@ -42,7 +42,7 @@ enum EdnKeyStyle {
    * Returns {@code [key value]} for a client's op in the style {@link #TUPLES}; otherwise the
    * value.
    */
-  @Nullable Object withKey(Op op, @Nullable Object value) {
+  @Nullable Object valueToWrite(Op op, @Nullable Object value) {
     return this == TUPLES && !op.isByNemesis() ? Arrays.asList(op.key(), value) : value;
   }
 

@@ -24,7 +24,7 @@ record EdnWriter(EdnKeyStyle keyStyle, EdnNameStyle nameStyle, ConversionLosses 
       losses.add("uses :key, which Jepsen and Knossos ignore");
     }
     Object value = isClientOp ? nameStyle.convert(op.value()) : op.value();
-    fields.add(":value " + EdnText.value(keyStyle.withKey(op, value)));
+    fields.add(":value " + EdnText.value(keyStyle.valueToWrite(op, value)));
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
       boolean isException = field.getKey().equals("exception");
       Object content = isException ? nameStyle.convert(field.getValue()) : field.getValue();

@@ -46,7 +46,7 @@ public final class JepsenFolderWriter {
             EdnText.process(op),
             ":" + op.type().name().toLowerCase(Locale.ROOT),
             EdnText.keywordOrString(op.f()),
-            EdnText.value(keyStyle.withKey(op, value)))
+            EdnText.value(keyStyle.valueToWrite(op, value)))
         + (error == null ? "" : "\t" + String.valueOf(error).replaceAll("\\s+", " "))
         + "\n";
   }

@@ -18,7 +18,7 @@ record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements
       throw new NotRepresentableException(
           op, "a Jepsen log cannot represent the operation " + op.f());
     }
-    Object value = keyStyle.withKey(op, op.value());
+    Object value = keyStyle.valueToWrite(op, op.value());
     if (containsMap(value)) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent the value " + value);
     }

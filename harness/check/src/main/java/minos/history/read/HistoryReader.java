@@ -113,7 +113,7 @@ public final class HistoryReader {
       InputStream in, String fileName, boolean lenient, FieldNames names)
       throws IOException, MalformedHistoryException {
     try {
-      return loadDecoded(decode(in), new InvalidInputHandler(fileName, lenient), names);
+      return loadDecoded(decompressToUtf8(in), new InvalidInputHandler(fileName, lenient), names);
     } catch (ZipException e) {
       throw malformedFile(fileName, "damaged gzip: " + e.getMessage());
     } catch (EOFException e) {
@@ -128,7 +128,7 @@ public final class HistoryReader {
   }
 
   /** Decompresses the stream if needed, and converts it to UTF-8 without a byte-order mark. */
-  static BufferedInputStream decode(InputStream in) throws IOException {
+  static BufferedInputStream decompressToUtf8(InputStream in) throws IOException {
     BufferedInputStream raw = new BufferedInputStream(in, PEEK_BYTES);
     byte[] magic = peek(raw, 2);
     boolean isGzip = magic.length == 2 && magic[0] == (byte) 0x1f && magic[1] == (byte) 0x8b;

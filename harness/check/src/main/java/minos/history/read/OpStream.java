@@ -37,7 +37,7 @@ public final class OpStream {
    * @param name the file name for messages
    */
   public OpStream(InputStream in, String name) throws IOException {
-    this.in = HistoryReader.decode(in);
+    this.in = HistoryReader.decompressToUtf8(in);
     problems = new InvalidInputHandler(name, /* lenient= */ false);
   }
 

@@ -85,7 +85,7 @@ public record IgnoredResults(Columns columns) {
 
   private static boolean returnsOldValue(OldValueStore store, Call call) {
     OneValue.Deed operationKind = new KeyValue().deed(call.f()).orElse(null);
-    OneValue.Deed kindThatReturnsOldValue = store.returning();
+    OneValue.Deed kindThatReturnsOldValue = store.updateKind();
     return operationKind == kindThatReturnsOldValue;
   }
 
@@ -114,7 +114,7 @@ public record IgnoredResults(Columns columns) {
   /** Finds a matching update that returned neither its argument nor a mere acknowledgement. */
   private Optional<String> findInformativeUpdate(Predicate<Call> condition) {
     return describeFirst(
-        UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().stream()
+        UpdateResults.of(columns, UpdateResults.UPDATE_NAMES).informativeUpdates().stream()
             .filter(update -> condition.test(Call.of(columns.operation(update)))));
   }
 

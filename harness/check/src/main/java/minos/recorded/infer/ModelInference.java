@@ -156,7 +156,9 @@ public final class ModelInference {
     for (Model<?> model : List.copyOf(candidates)) {
       if (model instanceof OldValueStore store) {
         List<String> updateNames =
-            store.returning() == OneValue.Deed.APPEND ? List.of("append") : List.of("put", "write");
+            store.updateKind() == OneValue.Deed.APPEND
+                ? List.of("append")
+                : List.of("put", "write");
         UpdateResults results = UpdateResults.of(columns, updateNames);
         if (!results.areOldValues()) {
           candidates.removeIf(other -> other.name().equals(store.name()));
@@ -173,7 +175,9 @@ public final class ModelInference {
     List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
     boolean mayReturnCounts =
         hasCandidate(AddAndGetCounter.class)
-            && !UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty();
+            && !UpdateResults.of(columns, UpdateResults.UPDATE_NAMES)
+                .informativeUpdates()
+                .isEmpty();
     if (!mayReturnCounts) {
       candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
@@ -338,7 +342,7 @@ public final class ModelInference {
       int nameId = columns.f(operation);
       if (counts[nameId] < SAMPLE_SIZE) {
         counts[nameId]++;
-        calls.add(CallsByObject.call(columns, operation));
+        calls.add(CallsByObject.toModelCall(columns, operation));
       }
     }
     return calls;

@@ -114,7 +114,7 @@ public final class UnusedInput {
   }
 
   private static long nilWriteCount(Columns columns) {
-    boolean[] isWriteByF = UpdateResults.nameMask(columns, List.of("write", "put"));
+    boolean[] isWriteByF = UpdateResults.isSelectedByNameId(columns, List.of("write", "put"));
     return Indices.where(
             columns.size(),
             operation ->

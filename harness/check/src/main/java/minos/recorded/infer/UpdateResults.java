@@ -22,7 +22,7 @@ import minos.history.Values;
 record UpdateResults(
     List<Integer> informativeUpdates, boolean areOldValues, boolean hasEmptyResult) {
   /** The built-in operations that may return just an acknowledgement. */
-  static final List<String> UPDATES =
+  static final List<String> UPDATE_NAMES =
       List.of(
           ("write put append delete cas add remove inc increment decrement enqueue push acquire"
                   + " release broadcast transfer insert refresh")
@@ -33,7 +33,7 @@ record UpdateResults(
 
   /** The results of the operations with these names. */
   static UpdateResults of(Columns columns, List<String> names) {
-    boolean[] isSelected = nameMask(columns, names);
+    boolean[] isSelected = isSelectedByNameId(columns, names);
     int[] nonEchoUpdates =
         Indices.where(
             columns.size(),
@@ -84,7 +84,7 @@ record UpdateResults(
   }
 
   /** Returns a mask, indexed by operation name id, that selects the given names. */
-  static boolean[] nameMask(Columns columns, List<String> names) {
+  static boolean[] isSelectedByNameId(Columns columns, List<String> names) {
     boolean[] mask = new boolean[columns.fs()];
     for (int f = 0; f < mask.length; f++) {
       mask[f] = names.contains(columns.fAt(f));

@@ -92,7 +92,7 @@ public record Contradiction(
         counterexample.refused().key(),
         counterexample.core().stream().map(OperationSpan::of).toList(),
         counterexample.refused().invocation().index(),
-        counterexample.certificate().rule(),
+        counterexample.certificate().anomalyName(),
         counterexample.sentence(),
         ViolationExplainer.sentence(counterexample.certificate(), counterexample.refused().key()),
         new Details(

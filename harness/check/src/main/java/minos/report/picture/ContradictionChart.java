@@ -149,7 +149,7 @@ public record ContradictionChart(
             new LinearizationPath.Step(
                 state,
                 axis.x(span.startTime()),
-                axis.x(span.latestEffectTime()),
+                axis.x(span.latestEffectNanos()),
                 centerY(lane) + BAR_HEIGHT / 2));
       }
     });
@@ -229,7 +229,7 @@ public record ContradictionChart(
       List<OperationSpan> laneSpans,
       LabelSpace labels) {
     double left = axis.x(span.startTime());
-    double right = axis.x(Math.min(span.latestEffectTime(), latestBarEnd(axis, span, laneSpans)));
+    double right = axis.x(Math.min(span.latestEffectNanos(), latestBarEnd(axis, span, laneSpans)));
     double width = Math.max(BAR_WIDTH_MIN, right - left);
     double top = centerY(lane) - BAR_HEIGHT / 2;
     markup.open("g", "class", cssClass(span));
@@ -284,7 +284,7 @@ public record ContradictionChart(
   }
 
   public static String tooltip(OperationSpan span) {
-    boolean hasEnd = span.latency() >= 0;
+    boolean hasEnd = span.latencyNanos() >= 0;
     return "process %s: %s → %s%s, from %s%s"
         .formatted(
             span.process(),
@@ -292,7 +292,9 @@ public record ContradictionChart(
             span.resultText(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
             OperationSpan.formatSeconds(span.startTime()),
-            hasEnd ? " to " + OperationSpan.formatSeconds(span.startTime() + span.latency()) : "");
+            hasEnd
+                ? " to " + OperationSpan.formatSeconds(span.startTime() + span.latencyNanos())
+                : "");
   }
 
   private String caption(TimeAxis axis, long shownCount) {

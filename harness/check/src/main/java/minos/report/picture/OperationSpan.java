@@ -47,7 +47,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   /** The time of the completion; {@link Long#MAX_VALUE} if the outcome is unknown. */
-  public long latestEffectTime() {
+  public long latestEffectNanos() {
     return completion == null || completion.type() == Op.Type.INFO
         ? Long.MAX_VALUE
         : completion.time();
@@ -57,13 +57,13 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
    * The time at which the client stopped waiting, even if the outcome is unknown; {@link
    * Long#MAX_VALUE} if the history ends first.
    */
-  public long waitedUntil() {
+  public long waitEndNanos() {
     return completion == null ? Long.MAX_VALUE : completion.time();
   }
 
   /** The time of the completion, or of the invocation if there is no completion. */
   public long lastKnownTime() {
-    return invocation.time() + Math.max(0, latency());
+    return invocation.time() + Math.max(0, latencyNanos());
   }
 
   /** The outcome: OK, FAIL or INFO. An operation that never completed is INFO. */
@@ -72,7 +72,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   /** The time until the completion in nanoseconds; -1 if there is none. */
-  public long latency() {
+  public long latencyNanos() {
     return completion == null ? -1 : completion.time() - invocation.time();
   }
 

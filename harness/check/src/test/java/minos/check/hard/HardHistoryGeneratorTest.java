@@ -93,7 +93,7 @@ class HardHistoryGeneratorTest {
 
   private static List<Op> ops(HistoryShape shape) {
     List<Op> ops = new ArrayList<>();
-    HardHistoryGenerator.record(shape, ops::add);
+    HardHistoryGenerator.streamTo(shape, ops::add);
     return ops;
   }
 

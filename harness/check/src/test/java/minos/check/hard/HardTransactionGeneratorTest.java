@@ -42,7 +42,7 @@ class HardTransactionGeneratorTest {
   @EnumSource(HardTransactionGenerator.Kind.class)
   void keep_the_levels_that_allow_lost_updates_if_they_read_snapshots(
       HardTransactionGenerator.Kind kind) {
-    Columns history = HardTransactionGenerator.ofSnapshots(kind, 1_000, 5, 1);
+    Columns history = HardTransactionGenerator.withLostUpdates(kind, 1_000, 5, 1);
     Isolation kept = new Isolation(Isolation.Level.PREFIX, Isolation.Order.SESSION);
 
     for (String level : List.of("read-atomic", "causal", kept.name(), "cursor-stability")) {

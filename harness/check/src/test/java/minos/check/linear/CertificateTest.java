@@ -271,7 +271,7 @@ class CertificateTest {
     History history = recorder.history();
     Counterexample found = found(model, history);
 
-    assertEquals(rule, found.certificate().rule());
+    assertEquals(rule, found.certificate().anomalyName());
     assertEquals(
         Optional.empty(),
         new CertificateCheck(model, history.operations()).findError(found.certificate()));

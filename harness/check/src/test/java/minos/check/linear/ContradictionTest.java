@@ -40,7 +40,8 @@ class ContradictionTest {
         History alone = alone(found.get(), history);
         String all = "seed " + seed + ": " + history.ops() + "\nalone: " + alone.ops();
         Counterexample again = contradiction(alone).orElseThrow(() -> new AssertionError(all));
-        assertEquals(found.get().certificate().rule(), again.certificate().rule(), all);
+        assertEquals(
+            found.get().certificate().anomalyName(), again.certificate().anomalyName(), all);
       }
     }
     assertTrue(invalid > 50, "only " + invalid + " invalid histories");

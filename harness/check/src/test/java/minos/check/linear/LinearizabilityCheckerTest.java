@@ -220,7 +220,7 @@ class LinearizabilityCheckerTest {
     List<Op> ops = new ArrayList<>(recorder.history().ops());
     HistoryShape shape =
         HistoryShape.of(HistoryShape.Kind.REGISTER, 3_000, 20).withDistinctValues(5);
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         shape,
         op ->
             ops.add(

@@ -54,7 +54,7 @@ class OldValuesTest {
       SplittableRandom random = new SplittableRandom(seed);
       boolean isLock = seed % 10 == 0;
       refused(isLock ? new Mutex() : new CasRegister(), random(random, isLock), seed)
-          .ifPresent(found -> rules.merge(found.certificate().rule(), 1, Integer::sum));
+          .ifPresent(found -> rules.merge(found.certificate().anomalyName(), 1, Integer::sum));
     }
     if (HISTORIES >= 20_000) {
       Set<String> common =

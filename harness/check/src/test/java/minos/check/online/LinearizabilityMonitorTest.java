@@ -47,7 +47,7 @@ class LinearizabilityMonitorTest {
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         shape,
         op -> {
           assertEquals(Optional.empty(), ofShape.accept(op));
@@ -67,7 +67,7 @@ class LinearizabilityMonitorTest {
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
 
-    HardHistoryGenerator.record(isWrong ? shape.withFalsifiedResult() : shape, ofShape::accept);
+    HardHistoryGenerator.streamTo(isWrong ? shape.withFalsifiedResult() : shape, ofShape::accept);
 
     assertEquals(!isWrong, ofShape.close().validity() == Validity.VALID);
   }
@@ -98,7 +98,7 @@ class LinearizabilityMonitorTest {
     List<LinearizabilityViolation> seen = new ArrayList<>();
     long[] taken = {0};
 
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         shape,
         op -> {
           taken[0] += seen.isEmpty() ? 1 : 0;

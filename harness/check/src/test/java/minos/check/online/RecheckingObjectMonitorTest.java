@@ -102,7 +102,7 @@ class RecheckingObjectMonitorTest {
   /** Exchanges some results in every second history. */
   private static List<Op> history(HistoryShape.Kind kind, SplittableRandom random) {
     List<Op> ops = new ArrayList<>();
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         HistoryShape.of(kind, 10 + random.nextInt(90), 2 + random.nextInt(8))
             .withCrashRate(random.nextInt(3) * 0.06)
             .withDistinctValues(kind == HistoryShape.Kind.GROWING_SET ? random.nextInt(2) * 6 : 0)

@@ -27,7 +27,7 @@ final class Soak {
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     long[] waiting = {0};
     long begin = System.nanoTime();
-    HardHistoryGenerator.record(
+    HardHistoryGenerator.streamTo(
         shape,
         op -> {
           var unused = monitor.accept(op);

@@ -86,7 +86,7 @@ class CrashedCallsTest {
     crashed.retireBefore(calls.returned()[4]);
     long[] configuration = new long[1];
 
-    crashed.rewind(calls.returned()[3]);
+    crashed.undoRetirementsAfter(calls.returned()[3]);
     crashed.markRetired(configuration, 0);
 
     assertEquals(2, crashed.activeCount());
@@ -97,7 +97,7 @@ class CrashedCallsTest {
   void are_not_there_again_when_they_had_not_begun_by_then() {
     crashed.retireBefore(calls.returned()[4]);
 
-    crashed.rewind(calls.returned()[3]);
+    crashed.undoRetirementsAfter(calls.returned()[3]);
 
     assertEquals(0, crashed.activeCount());
   }

@@ -159,7 +159,7 @@ class StuckSearchTest {
             .withCrashRate(0.1)
             .seed(seed);
     List<Op> ops = new ArrayList<>();
-    HardHistoryGenerator.record(shape, ops::add);
+    HardHistoryGenerator.streamTo(shape, ops::add);
     int at = random.nextInt(ops.size());
     Op op = ops.get(at);
     if (op.type() == Op.Type.OK && op.f().equals("read")) {

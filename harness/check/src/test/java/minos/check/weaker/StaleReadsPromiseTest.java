@@ -85,7 +85,7 @@ class StaleReadsPromiseTest {
 
     assertEquals(
         List.of(anomaly),
-        Verdicts.counterexamples(verdict).map(it -> it.certificate().rule()).toList());
+        Verdicts.counterexamples(verdict).map(it -> it.certificate().anomalyName()).toList());
   }
 
   @Test

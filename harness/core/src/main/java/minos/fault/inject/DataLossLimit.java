@@ -32,7 +32,7 @@ final class DataLossLimit {
    * Reserves and returns the requested nodes that may lose data within the limit. If none may,
    * returns a previously reserved node of the same role instead, if there is one.
    */
-  List<String> reserveLoss(List<String> requested) {
+  List<String> reserveNodesThatMayLoseData(List<String> requested) {
     List<String> allowed = withinLimit(requested);
     nodesWithLoss.addAll(allowed);
     return allowed;

@@ -79,8 +79,8 @@ final class FaultLog {
       int index, FaultOutcome outcome, Nemesis.LoadProgress progress, Roles roles) {
     Entry entry = entries.get(index);
     FaultRecord requested = entry.record;
-    entry.opsCompletedBefore = progress.completedOps();
-    entry.opsOkBefore = progress.okOps();
+    entry.opsCompletedBefore = progress.completedOpCount();
+    entry.opsOkBefore = progress.okOpCount();
     boolean leavesMajority =
         outcome.isSuccess()
             && entry.opsOkBefore > 0 // the store has served clients
@@ -94,7 +94,7 @@ final class FaultLog {
             requested.requestedNanos(),
             requested
                 .injection()
-                .with(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
+                .with(outcome.isSuccess() ? progress.nanosSinceStart() : null, outcome.evidence()),
             FaultRecord.Proof.NONE,
             outcome.errors(),
             new FaultRecord.StoreAvailability(/* operations= */ 0, /* ok= */ 0, leavesMajority),
@@ -242,14 +242,15 @@ final class FaultLog {
       Entry entry, FaultOutcome outcome, Nemesis.LoadProgress progress) {
     FaultRecord previous = entry.record;
     boolean wasInjected = previous.injectedNanos() != null;
-    long overlappingOps = wasInjected ? progress.startedOps() - entry.opsCompletedBefore : 0;
-    long okOps = wasInjected ? progress.okOps() - entry.opsOkBefore : 0;
+    long overlappingOps = wasInjected ? progress.startedOpCount() - entry.opsCompletedBefore : 0;
+    long okOps = wasInjected ? progress.okOpCount() - entry.opsOkBefore : 0;
     return new FaultRecord(
         previous.fault(),
         previous.value(),
         previous.requestedNanos(),
         outcome.disprovesFault() ? previous.injection().asUnproven() : previous.injection(),
-        new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
+        new FaultRecord.Proof(
+            outcome.isSuccess() ? progress.nanosSinceStart() : null, outcome.evidence()),
         Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
         new FaultRecord.StoreAvailability(
             overlappingOps, okOps, previous.availability().leavesMajority()),

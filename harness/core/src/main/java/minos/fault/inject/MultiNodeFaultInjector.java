@@ -39,7 +39,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
     Map<String, NodeChange> changes = new LinkedHashMap<>();
-    List<String> targets = type.losesData() ? lossLimit.reserveLoss(nodes) : nodes;
+    List<String> targets = type.losesData() ? lossLimit.reserveNodesThatMayLoseData(nodes) : nodes;
     for (String node : targets) {
       changes.put(node, type.drawChange(seed.child("how").child(node)));
     }

@@ -52,16 +52,16 @@ public final class Nemesis {
   /** The run's progress counters, for the fault records. */
   public interface LoadProgress {
     /** Nanoseconds since the run began. */
-    long nanos();
+    long nanosSinceStart();
 
     /** The number of client operations that have started. */
-    long startedOps();
+    long startedOpCount();
 
     /** The number of client operations that have completed. */
-    long completedOps();
+    long completedOpCount();
 
     /** The number of client operations that succeeded. */
-    long okOps();
+    long okOpCount();
   }
 
   /**
@@ -96,7 +96,7 @@ public final class Nemesis {
   }
 
   /** How many steps an action may take: one per node for a rolling action, otherwise 1. */
-  public int sequentialSteps(FaultAction action) {
+  public int sequentialStepCount(FaultAction action) {
     return action.family().has(FamilyTrait.NODE_BY_NODE) ? cluster.roles().nodeCount() : 1;
   }
 
@@ -173,19 +173,19 @@ public final class Nemesis {
     if (fault.isArmed()) {
       injector.setDisarmed(false); // undoes an earlier disarm()
     }
-    journal.recordInjection(fault, progress.nanos());
-    int logIndex = log.beginInjection(fault, progress.nanos(), trigger);
+    journal.recordInjection(fault, progress.nanosSinceStart());
+    int logIndex = log.beginInjection(fault, progress.nanosSinceStart(), trigger);
     Seed faultSeed = seed;
     seed = seed.next().child(fault.label());
     runWhenDue(
         fault,
-        progress.nanos() + FIRST_SUCCESS_TIMEOUT_NANOS,
+        progress.nanosSinceStart() + FIRST_SUCCESS_TIMEOUT_NANOS,
         () -> injectAsync(fault, logIndex, faultSeed, done));
   }
 
   /** Runs the task. A data-loss fault first waits for a successful request, up to the deadline. */
   private void runWhenDue(Fault fault, long deadlineNanos, Runnable task) {
-    if (isTooEarly(fault) && progress.nanos() < deadlineNanos) {
+    if (isTooEarly(fault) && progress.nanosSinceStart() < deadlineNanos) {
       Time.Timer ignored =
           time.after(POLL_INTERVAL_NANOS, () -> runWhenDue(fault, deadlineNanos, task));
     } else {
@@ -194,7 +194,7 @@ public final class Nemesis {
   }
 
   private boolean isTooEarly(Fault fault) {
-    return progress.okOps() == 0 && fault.losesData();
+    return progress.okOpCount() == 0 && fault.losesData();
   }
 
   private void injectAsync(Fault fault, int logIndex, Seed faultSeed, Consumer<Completion> done) {
@@ -282,7 +282,7 @@ public final class Nemesis {
   private void recordHealing(Family family, FaultLog.Healing healing, FaultOutcome outcome) {
     log.recordHealing(healing, outcome, progress);
     if (outcome.isSuccess() && !log.hasUnhealed(family)) {
-      journal.recordHealing(family, progress.nanos());
+      journal.recordHealing(family, progress.nanosSinceStart());
     }
   }
 

@@ -45,7 +45,7 @@ final class CatchUpRound {
   /** The round needs connection resets: to TCP, briefly dropping packets is only a delay. */
   boolean isPossible() {
     return targets.followers().size() > 1
-        && faults.has(PARTITION_REJECT::equals)
+        && faults.hasTypeMatching(PARTITION_REJECT::equals)
         && targets.isSelectedForMainRole(PARTITION_REJECT);
   }
 
@@ -98,7 +98,7 @@ final class CatchUpRound {
 
   private RoundStep interruptAtRandomTime(RoundStep heal) {
     steps.add(heal);
-    steps.runLoadUpToElectionTimes(3);
+    steps.runLoadForAtMostElectionTimes(3);
     return cutOffFollower();
   }
 
@@ -110,7 +110,8 @@ final class CatchUpRound {
   }
 
   private boolean canStall() {
-    return faults.has(STALL_AT_CALL::equals) && targets.isSelectedForMainRole(STALL_AT_CALL);
+    return faults.hasTypeMatching(STALL_AT_CALL::equals)
+        && targets.isSelectedForMainRole(STALL_AT_CALL);
   }
 
   private String follower() {

@@ -28,7 +28,7 @@ final class DenseFaults {
     this.seed = seed;
   }
 
-  boolean has(Predicate<FaultType> filter) {
+  boolean hasTypeMatching(Predicate<FaultType> filter) {
     return types.stream().anyMatch(filter);
   }
 
@@ -43,7 +43,7 @@ final class DenseFaults {
   Optional<FaultType> draw(Predicate<FaultType> filter) {
     List<FaultType> weighted =
         candidates(filter).stream()
-            .flatMap(type -> Collections.nCopies(type.denseWeight(), type).stream())
+            .flatMap(type -> Collections.nCopies(type.weightInDenseSchedule(), type).stream())
             .toList();
     if (weighted.isEmpty()) {
       return Optional.empty();
@@ -66,7 +66,7 @@ final class DenseFaults {
   }
 
   /** Prefers each type that the suite has not yet tested, until it has been drawn. */
-  void preferOnce(List<FaultType> typesMissedBySuite) {
+  void preferUntilDrawn(List<FaultType> typesMissedBySuite) {
     preferredUntilDrawn.addAll(typesMissedBySuite);
   }
 

@@ -90,7 +90,7 @@ final class DenseRound {
   }
 
   boolean canIsolate() {
-    return faults.has(hasDenseUse(DenseUse.CUTS_OFF_NODES));
+    return faults.hasTypeMatching(hasDenseUse(DenseUse.CUTS_OFF_NODES));
   }
 
   /**
@@ -185,7 +185,7 @@ final class DenseRound {
     boolean followsEarlierMove = !earlierHeals.isEmpty();
     // If no fault can isolate nodes, file damage takes its place.
     boolean damagesFile =
-        faults.has(hasDenseUse(DenseUse.DAMAGE))
+        faults.hasTypeMatching(hasDenseUse(DenseUse.DAMAGE))
             && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
     if (damagesFile) {
       roundHeals.addFirst(
@@ -201,7 +201,7 @@ final class DenseRound {
     steps.addAll(earlierHeals);
     if (damagesFile) {
       steps.awaitElection();
-      steps.runLoadUpToElectionTimes(1);
+      steps.runLoadForAtMostElectionTimes(1);
     } else {
       awaitNextMove(losesLeader);
     }
@@ -214,7 +214,8 @@ final class DenseRound {
   }
 
   private boolean canPauseAndIsolate() {
-    return faults.has(FaultType::isNodePartition) && faults.has(DenseRound::isPause);
+    return faults.hasTypeMatching(FaultType::isNodePartition)
+        && faults.hasTypeMatching(DenseRound::isPause);
   }
 
   /**
@@ -299,7 +300,7 @@ final class DenseRound {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
     if (steps.percentChance(style.quietPercent())) {
-      steps.runLoadUpToElectionTimes(losesLeader ? 1 : 3);
+      steps.runLoadForAtMostElectionTimes(losesLeader ? 1 : 3);
     }
   }
 

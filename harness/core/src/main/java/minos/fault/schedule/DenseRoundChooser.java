@@ -93,7 +93,7 @@ final class DenseRoundChooser {
     // Prefer the types that the suite has not tested, but only in half of the rounds: a type that
     // never takes effect stays untested, and would crowd out all other types.
     if (chanceOneIn(2, "missed types")) {
-      faults.preferOnce(typesMissedBySuite());
+      faults.preferUntilDrawn(typesMissedBySuite());
     }
     if (view.hasSlowFailover() && !chanceOneIn(SILENT_FAULT_ONE_IN, "silent")) {
       faults.avoidSilentOutages();
@@ -181,16 +181,17 @@ final class DenseRoundChooser {
   }
 
   private Choice choice(RoundKind kind, List<RoundStep> drawnSteps) {
-    return new Choice(kind, drawnSteps, past.plus(kind, steps.injectedTypes()));
+    return new Choice(kind, drawnSteps, past.withRound(kind, steps.injectedTypes()));
   }
 
   private boolean isBlackoutDue() {
-    return !view.coverage().opening().hasBlackout()
+    return !view.coverage().openingCoverage().hasBlackout()
         && past.roundCount(RoundKind.BLACKOUT) < BLACKOUTS_MAX;
   }
 
   private int longIsolationCount() {
-    boolean isTestedInSuite = view.coverage().opening().leaderOutageNanos() > view.failoverNanos();
+    boolean isTestedInSuite =
+        view.coverage().openingCoverage().leaderOutageNanos() > view.failoverNanos();
     return past.roundCount(RoundKind.LONG_ISOLATION) + (isTestedInSuite ? 1 : 0);
   }
 

@@ -27,7 +27,7 @@ record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
    * many of them. Without samples, the estimate is a third of {@code failoverNanos}, the longest
    * time that the store may need.
    */
-  long nanos(long failoverNanos) {
+  long estimateNanos(long failoverNanos) {
     long estimate =
         samples.isEmpty()
             ? failoverNanos / 3

@@ -175,7 +175,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /** The different faults in this script. */
-  public List<NamedFaults> kinds() {
+  public List<NamedFaults> distinctFaults() {
     return entries.stream()
         .map(entry -> entry.fault().unresolved())
         .distinct()
@@ -185,7 +185,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
   /** The labels of the faults, without duplicates. */
   public List<String> labels() {
-    return kinds().stream().map(NamedFaults::name).toList();
+    return distinctFaults().stream().map(NamedFaults::name).toList();
   }
 
   /** Whether any fault waits for an event, so that actual and scripted times may differ. */

@@ -45,8 +45,8 @@ final class FormerLeaderRound {
   boolean isPossible() {
     return targets.view().leader().isPresent()
         && targets.followers().size() > 1
-        && faults.has(isPartition)
-        && faults.has(isKill);
+        && faults.hasTypeMatching(isPartition)
+        && faults.hasTypeMatching(isKill);
   }
 
   List<RoundStep> draw() {

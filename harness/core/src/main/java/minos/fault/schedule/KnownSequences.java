@@ -142,7 +142,9 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   }
 
   private static boolean appliesToSize(String name, int nodeCount) {
-    return name.equals(PARTITION) ? nodeCount >= NODES_MIN : fault(name).appliesToSize(nodeCount);
+    return name.equals(PARTITION)
+        ? nodeCount >= NODES_MIN
+        : fault(name).appliesToNodeCount(nodeCount);
   }
 
   /** Whether the user selected this fault by name, type or family. */

@@ -51,16 +51,16 @@ final class MaintenanceRound {
   }
 
   boolean hasCustomFault() {
-    return faults.has(isCustomFault);
+    return faults.hasTypeMatching(isCustomFault);
   }
 
   /** Whether a kill or a system call fault can interrupt a custom fault. */
   boolean canInterruptCustomFault() {
-    return hasCustomFault() && faults.has(isKill.or(isSyscallFault));
+    return hasCustomFault() && faults.hasTypeMatching(isKill.or(isSyscallFault));
   }
 
   boolean hasSyscallFaults() {
-    return faults.has(isSyscallFault);
+    return faults.hasTypeMatching(isSyscallFault);
   }
 
   /**
@@ -81,7 +81,8 @@ final class MaintenanceRound {
     for (int i = 0; i < faultCount; i++) {
       // Without followers, mix in crashes that wait for no system call. They include power losses,
       // which also discard unsynced overwrites, and plain kills, which keep unsynced data.
-      boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
+      boolean usesKill =
+          followers.isEmpty() && faults.hasTypeMatching(isKill) && steps.percentChance(25);
       injectAndHeal(usesKill ? isKill : isSyscallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
       steps.sleepUpToMillis(300);
@@ -140,7 +141,7 @@ final class MaintenanceRound {
       return;
     }
     boolean usesSyscallFault =
-        hasSyscallFaults() && (!faults.has(isKill) || steps.percentChance(75));
+        hasSyscallFaults() && (!faults.hasTypeMatching(isKill) || steps.percentChance(75));
     steps.sleepUpToMillis(usesSyscallFault ? 50 : 300);
     RoundStep restart =
         steps.inject(

@@ -32,9 +32,11 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     long startAt =
         background.isEmpty()
             ? 0
-            : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
-    long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
-    long endAt = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
+            : seed.child("begin").between(pace.durationMinNanos() / 8, pace.durationMinNanos() / 2);
+    long switchAt =
+        startAt + seed.child("first").between(pace.durationMinNanos(), pace.durationMaxNanos());
+    long endAt =
+        switchAt + seed.child("second").between(pace.durationMinNanos(), pace.durationMaxNanos());
     long switchFaultAt =
         switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
@@ -53,7 +55,8 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     background.ifPresent(fault -> steps.add(Step.heal(endAt, fault.family())));
     // The sort is stable, so the first partition heals before the second one begins.
     steps.sort(Comparator.comparingLong(Step::nanos));
-    return new Round(steps, endAt + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
+    return new Round(
+        steps, endAt + seed.child("quiet").between(pace.quietMinNanos(), pace.quietMaxNanos()));
   }
 
   /** Retargets a single-node fault at these nodes; returns any other fault unchanged. */

@@ -45,13 +45,14 @@ final class MembershipSplit {
     Map<String, Long> delays =
         secondSide.stream().collect(Collectors.toMap(Function.identity(), node -> delayMillis));
 
-    long transferAtNanos = pace.durationMin() / 8;
+    long transferAtNanos = pace.durationMinNanos() / 8;
     long demoteAtNanos = 2 * transferAtNanos;
     // The change takes a round trip to the second side, plus one more message.
     long splitAtNanos =
         demoteAtNanos + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
     long healAtNanos =
-        splitAtNanos + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+        splitAtNanos
+            + seed.child("lasts").between(pace.durationMinNanos(), pace.durationMaxNanos());
     List<Step> steps =
         List.of(
             Step.inject(

@@ -44,7 +44,7 @@ public record OpeningCoverage(boolean hasBlackout, long leaderOutageNanos) {
         hasBlackout || other.hasBlackout, Math.max(leaderOutageNanos, other.leaderOutageNanos));
   }
 
-  public OpeningCoverage withBlackout() {
+  public OpeningCoverage withPowerLossOfAllNodes() {
     return new OpeningCoverage(/* hasBlackout= */ true, leaderOutageNanos);
   }
 }

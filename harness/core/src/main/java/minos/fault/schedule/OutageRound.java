@@ -52,8 +52,8 @@ final class OutageRound {
    */
   boolean isPossible() {
     return targets.followers().size() > 1
-        && faults.has(isPartition)
-        && faults.has(isCrashAtSyscall)
+        && faults.hasTypeMatching(isPartition)
+        && faults.hasTypeMatching(isCrashAtSyscall)
         && !faults.hasUntested(isCrashAtSyscall);
   }
 
@@ -64,7 +64,7 @@ final class OutageRound {
       crashReturningLeader();
     } else if (!canStallSecondNode || steps.percentChance(20)) {
       crashVoter();
-    } else if (faults.has(isKill) && steps.nextSeed().flip()) {
+    } else if (faults.hasTypeMatching(isKill) && steps.nextSeed().flip()) {
       killInStalledElection();
     } else {
       stallLeaderOfAbsentFollower();
@@ -126,7 +126,7 @@ final class OutageRound {
   }
 
   private boolean canStall() {
-    return faults.has(BuiltInFaultType.STALL_AT_CALL::equals)
+    return faults.hasTypeMatching(BuiltInFaultType.STALL_AT_CALL::equals)
         && targets.isSelectedForMainRole(BuiltInFaultType.STALL_AT_CALL);
   }
 

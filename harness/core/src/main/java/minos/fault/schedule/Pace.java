@@ -5,16 +5,16 @@ import java.time.Duration;
 /**
  * How long faults and the quiet periods between them last, in nanoseconds.
  *
- * @param firstStart the first fault's start, since the run began
- * @param lastStart the latest start that leaves clients time to notice the fault
+ * @param firstStartNanos the first fault's start, since the run began
+ * @param latestStartNanos the latest start that leaves clients time to notice the fault
  */
 public record Pace(
-    long firstStart,
-    long lastStart,
-    long durationMin,
-    long durationMax,
-    long quietMin,
-    long quietMax) {
+    long firstStartNanos,
+    long latestStartNanos,
+    long durationMinNanos,
+    long durationMaxNanos,
+    long quietMinNanos,
+    long quietMaxNanos) {
   private static final long SECOND = 1_000_000_000L;
 
   /**
@@ -37,20 +37,26 @@ public record Pace(
     long min = half * 4 / 5;
     long max = half * 6 / 5;
     return new Pace(
-        /* firstStart= */ half, /* lastStart= */ runTime.toNanos() - min, min, max, min, max);
+        /* firstStartNanos= */ half,
+        /* latestStartNanos= */ runTime.toNanos() - min,
+        min,
+        max,
+        min,
+        max);
   }
 
   /** The default pace, or a faster one if the run is too short for one fault of each kind. */
   public static Pace fitToRun(Duration runTime, int kindCount) {
-    long neededNanos = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
+    long neededNanos =
+        DEFAULT.firstStartNanos + kindCount * (DEFAULT.durationMaxNanos + DEFAULT.quietMaxNanos);
     double scale = Math.min(1.0, (double) runTime.toNanos() / neededNanos);
     long earliestStart = Math.min(FIRST_LEADER_NANOS, runTime.toNanos() / 4);
     return new Pace(
-        /* firstStart= */ Math.max((long) (DEFAULT.firstStart * scale), earliestStart),
-        /* lastStart= */ runTime.toNanos() - (long) (DEFAULT.durationMin * scale),
-        (long) (DEFAULT.durationMin * scale),
-        (long) (DEFAULT.durationMax * scale),
-        (long) (DEFAULT.quietMin * scale),
-        (long) (DEFAULT.quietMax * scale));
+        /* firstStartNanos= */ Math.max((long) (DEFAULT.firstStartNanos * scale), earliestStart),
+        /* latestStartNanos= */ runTime.toNanos() - (long) (DEFAULT.durationMinNanos * scale),
+        (long) (DEFAULT.durationMinNanos * scale),
+        (long) (DEFAULT.durationMaxNanos * scale),
+        (long) (DEFAULT.quietMinNanos * scale),
+        (long) (DEFAULT.quietMaxNanos * scale));
   }
 }

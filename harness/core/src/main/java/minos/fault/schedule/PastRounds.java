@@ -43,7 +43,7 @@ record PastRounds(
     OTHER
   }
 
-  PastRounds plus(RoundKind kind, List<FaultType> injectedTypes) {
+  PastRounds withRound(RoundKind kind, List<FaultType> injectedTypes) {
     Map<RoundKind, Integer> rounds = new HashMap<>(roundsByKind);
     rounds.merge(kind, 1, Integer::sum);
     Map<RoundKind, Integer> faults = new HashMap<>(faultsByKind);

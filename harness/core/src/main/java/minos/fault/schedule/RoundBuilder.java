@@ -140,7 +140,7 @@ final class RoundBuilder {
             nextSeed().uniform() * electionTimesMax, /* minFaultAgeNanos= */ 0));
   }
 
-  void runLoadUpToElectionTimes(double electionTimesMax) {
+  void runLoadForAtMostElectionTimes(double electionTimesMax) {
     steps.add(new RoundStep.RunLoad(nextSeed().uniform() * electionTimesMax));
   }
 
@@ -162,7 +162,7 @@ final class RoundBuilder {
 
   void awaitRecovery() {
     await(Kind.WRITE, Purpose.RECOVERY);
-    runLoadUpToElectionTimes(1);
+    runLoadForAtMostElectionTimes(1);
     // A node that was still rejoining may have blocked the store.
     await(Kind.WRITE, Purpose.RECOVERY);
   }

@@ -13,19 +13,19 @@ import minos.fault.FaultTrigger;
  * The progress of a {@link RoundSchedule} in its current round. A round is a list of steps; each is
  * a wait or an action (an injection or healing).
  *
- * @param steps the remaining steps, the current one first
+ * @param remainingSteps the remaining steps, the current one first
  * @param stepStartNanos when the current step was reached; empty while the previous step runs
  * @param lastActionNanos when the latest action began
  * @param awaitsAction whether the schedule is waiting for that action to complete
- * @param totalWaitNanos the total time spent waiting for actions
+ * @param nanosSpentInActions the total time spent waiting for actions
  * @param trigger the event that ended the previous step
  */
 record RoundPosition(
-    List<RoundStep> steps,
+    List<RoundStep> remainingSteps,
     OptionalLong stepStartNanos,
     long lastActionNanos,
     boolean awaitsAction,
-    long totalWaitNanos,
+    long nanosSpentInActions,
     Optional<FaultTrigger> trigger) {
   static RoundPosition atStartOf(List<RoundStep> steps) {
     return new RoundPosition(
@@ -33,18 +33,18 @@ record RoundPosition(
         /* stepStartNanos= */ OptionalLong.empty(),
         /* lastActionNanos= */ 0,
         /* awaitsAction= */ false,
-        /* totalWaitNanos= */ 0,
+        /* nanosSpentInActions= */ 0,
         /* trigger= */ Optional.empty());
   }
 
   RoundPosition startStepAt(long nanos) {
     long waitedNanos = awaitsAction ? nanos - lastActionNanos : 0;
     return new RoundPosition(
-        steps,
+        remainingSteps,
         OptionalLong.of(nanos),
         lastActionNanos,
         /* awaitsAction= */ false,
-        totalWaitNanos + waitedNanos,
+        nanosSpentInActions + waitedNanos,
         trigger);
   }
 
@@ -54,7 +54,7 @@ record RoundPosition(
         /* stepStartNanos= */ OptionalLong.empty(),
         lastActionNanos,
         /* awaitsAction= */ false,
-        totalWaitNanos,
+        nanosSpentInActions,
         trigger);
   }
 
@@ -97,16 +97,21 @@ record RoundPosition(
         /* stepStartNanos= */ OptionalLong.empty(),
         lastActionNanos,
         /* awaitsAction= */ false,
-        totalWaitNanos,
+        nanosSpentInActions,
         event);
   }
 
   RoundPosition afterAction(long nanos, boolean isAwaited) {
     return new RoundPosition(
-        laterSteps(), OptionalLong.empty(), nanos, isAwaited, totalWaitNanos, Optional.empty());
+        laterSteps(),
+        OptionalLong.empty(),
+        nanos,
+        isAwaited,
+        nanosSpentInActions,
+        Optional.empty());
   }
 
   private List<RoundStep> laterSteps() {
-    return steps.subList(1, steps.size());
+    return remainingSteps.subList(1, remainingSteps.size());
   }
 }

@@ -49,7 +49,7 @@ record RoundSchedule(
     if (position.stepStartNanos().isEmpty()) {
       return withPosition(position.startStepAt(nanos)).next(nanos);
     }
-    if (position.steps().isEmpty()) {
+    if (position.remainingSteps().isEmpty()) {
       return rounds
           .draw(view, position, nanos)
           .map(round ->
@@ -59,9 +59,9 @@ record RoundSchedule(
           .orElseGet(Next.Done::new);
     }
     long stepStart = position.stepStartNanos().getAsLong();
-    long electionNanos = electionTime.nanos(view.failoverNanos());
+    long electionNanos = electionTime.estimateNanos(view.failoverNanos());
     StoreWaits waits = new StoreWaits(view, electionTime, stepStart);
-    return switch (position.steps().getFirst()) {
+    return switch (position.remainingSteps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
       case RoundStep.AwaitArmedFault() -> awaitArmedFault(waits, nanos);
       case RoundStep.WaitElectionTimes(double elections, long minFaultAgeNanos) ->
@@ -73,7 +73,8 @@ record RoundSchedule(
       case RoundStep.RunLoad(double loadUnits) ->
           waitUntil(stepStart + (long) (loadUnits * waits.loadUnitNanos()), nanos);
       case RoundStep.Sleep(long durationNanos) -> waitUntil(stepStart + durationNanos, nanos);
-      case RoundStep.WaitUntil(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
+      case RoundStep.WaitUntil(long time) ->
+          waitUntil(time + position.nanosSpentInActions(), nanos);
       case RoundStep.Inject(var faultFactory, boolean awaited) ->
           begin(
               new RoundStep.Perform(
@@ -123,7 +124,7 @@ record RoundSchedule(
       // The leader may be stuck. The next faults would replace it and hide that, so heal first.
       return withPosition(position.withActiveFaultsHealedFirst()).next(nanos);
     }
-    if (occurred && waits.isSlowRecovery(await, nanos)) {
+    if (occurred && waits.isSlowSingleServerRecovery(await, nanos)) {
       // Leave the only server up for as long as its recovery took, or it would mostly be down.
       return withPosition(position.withCurrentStep(new RoundStep.Sleep(nanos - waits.startNanos())))
           .next(nanos);

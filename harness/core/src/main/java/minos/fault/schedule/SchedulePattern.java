@@ -231,7 +231,7 @@ public enum SchedulePattern {
 
   /** Starts the faults in sequence, so that all overlap for a while; their families must differ. */
   static Round overlappingRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
-    long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    long duration = seed.child("lasts").between(pace.durationMinNanos(), pace.durationMaxNanos());
     // All faults start within the first half of the duration.
     long startGapNanos = duration / (2L * kinds.size());
     List<Step> steps = new ArrayList<>();
@@ -251,13 +251,14 @@ public enum SchedulePattern {
     long offsetNanos = 0;
     for (NamedFaults kind : seed.shuffle(kinds)) {
       Fault fault = kind.draw(subSeed);
-      long duration = subSeed.child("lasts").between(pace.durationMin() / 2, pace.durationMin());
+      long duration =
+          subSeed.child("lasts").between(pace.durationMinNanos() / 2, pace.durationMinNanos());
       steps.add(Step.inject(offsetNanos, fault));
       steps.add(Step.heal(offsetNanos + duration, fault.family()));
-      offsetNanos += duration + subSeed.child("quiet").between(0, pace.quietMin() / 4);
+      offsetNanos += duration + subSeed.child("quiet").between(0, pace.quietMinNanos() / 4);
       subSeed = subSeed.next();
     }
-    return new Round(steps, offsetNanos + 2 * pace.quietMax());
+    return new Round(steps, offsetNanos + 2 * pace.quietMaxNanos());
   }
 
   /**
@@ -273,7 +274,7 @@ public enum SchedulePattern {
             .filter(kind -> usedFamilies.add(kind.family()))
             .limit(size)
             .toList();
-    long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    long duration = seed.child("lasts").between(pace.durationMinNanos(), pace.durationMaxNanos());
     List<Step> steps = new ArrayList<>();
     Seed subSeed = seed.child("faults");
     long end = 0;
@@ -305,9 +306,9 @@ public enum SchedulePattern {
     for (String node : nodes) {
       Fault kill = Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
       steps.add(Step.inject(offsetNanos, kill));
-      steps.add(Step.heal(offsetNanos + pace.durationMin() / 4, kill.family()));
-      offsetNanos += pace.durationMin() / 2;
+      steps.add(Step.heal(offsetNanos + pace.durationMinNanos() / 4, kill.family()));
+      offsetNanos += pace.durationMinNanos() / 2;
     }
-    return new Round(steps, offsetNanos + pace.quietMax());
+    return new Round(steps, offsetNanos + pace.quietMaxNanos());
   }
 }

@@ -31,7 +31,7 @@ record ScriptSchedule(
   private static final long EVENT_GRACE_NANOS = 3_000_000_000L;
 
   /** A fault's injection or healing. */
-  record Step(long nanos, FaultScript.Entry entry, FaultAction action) {}
+  record Step(long scriptedTimeNanos, FaultScript.Entry entry, FaultAction action) {}
 
   static FaultSchedule of(FaultScript script) {
     List<FaultScript.Entry> entries = script.entriesByStartTime();
@@ -46,7 +46,7 @@ record ScriptSchedule(
       }
     }
     // The sort is stable, so a fault of zero length is still injected before it is healed.
-    steps.sort(Comparator.comparingLong(Step::nanos));
+    steps.sort(Comparator.comparingLong(Step::scriptedTimeNanos));
 
     ScriptSchedule first =
         new ScriptSchedule(
@@ -98,7 +98,7 @@ record ScriptSchedule(
       return new Next.Done();
     }
     Step step = steps.get(stepsStarted % steps.size());
-    long due = step.nanos() + shiftNanos;
+    long due = step.scriptedTimeNanos() + shiftNanos;
     Optional<FaultTrigger> trigger =
         step.action() instanceof FaultAction.Inject inject ? inject.trigger() : Optional.empty();
     if (trigger.isEmpty()) {
@@ -119,7 +119,7 @@ record ScriptSchedule(
     }
     Optional<FaultTrigger> actualTrigger =
         occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
-    return beginStep(step, actualTrigger, /* newShiftNanos= */ nanos - step.nanos());
+    return beginStep(step, actualTrigger, /* newShiftNanos= */ nanos - step.scriptedTimeNanos());
   }
 
   private Next beginStep(Step step, Optional<FaultTrigger> trigger, long newShiftNanos) {

@@ -34,7 +34,7 @@ final class StaggeredKills {
   private static List<Step> overlappingKills(
       List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
     // The kills fall in the first half of the shortest fault duration, the restarts in the second.
-    long killGapNanos = pace.durationMin() / (2L * victims.size());
+    long killGapNanos = pace.durationMinNanos() / (2L * victims.size());
     List<Step> steps = new ArrayList<>();
     Seed stepSeed = seed.child("steps");
     for (int i = 0; i < victims.size(); i++) {
@@ -42,7 +42,8 @@ final class StaggeredKills {
           Step.inject(
               i * killGapNanos + stepSeed.between(0, killGapNanos / 2), kill(victims.get(i))));
       long restartAt =
-          pace.durationMin() / 2 + stepSeed.child("restart").between(0, pace.durationMin() / 2);
+          pace.durationMinNanos() / 2
+              + stepSeed.child("restart").between(0, pace.durationMinNanos() / 2);
       steps.add(restart(restartAt, firstFaultNumber + i));
       stepSeed = stepSeed.next();
     }
@@ -53,7 +54,7 @@ final class StaggeredKills {
   private static List<Step> sequentialKills(
       List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
     long downtimeNanos =
-        seed.child("lasts").between(pace.durationMin() / 4, pace.durationMin() / 2);
+        seed.child("lasts").between(pace.durationMinNanos() / 4, pace.durationMinNanos() / 2);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < victims.size(); i++) {
       steps.add(Step.inject(i * downtimeNanos, kill(victims.get(i))));

@@ -52,8 +52,8 @@ public record StoreView(
    * What this run and the other runs of its suite have tested so far.
    *
    * @param untestedKinds the names in {@code --faults} without an effective, observed fault yet
-   * @param opening which of the faults at the start of a run (total power loss, leader outage) were
-   *     tested already, and need no repeat
+   * @param openingCoverage which of the faults at the start of a run (total power loss, leader
+   *     outage) were tested already, and need no repeat
    * @param situations how often each rare cluster state was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    * @param typesTestedInSuite the types that finished runs have tested; empty if the user chose the
@@ -61,7 +61,7 @@ public record StoreView(
    */
   public record TestCoverage(
       List<NamedFaults> untestedKinds,
-      OpeningCoverage opening,
+      OpeningCoverage openingCoverage,
       Map<Situation, Integer> situations,
       Set<FaultType> avoidedTypes,
       Set<FaultType> typesTestedInSuite) {

@@ -84,13 +84,13 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
    * do so. The schedule then leaves it up for as long as the recovery took. Otherwise the server
    * would mostly be down, with few writes to lose.
    */
-  boolean isSlowRecovery(RoundStep.Await await, long nanos) {
+  boolean isSlowSingleServerRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY
         && view.roles().nodeCount() == 1
         && nanos - startNanos > SLOW_RECOVERY_NANOS;
   }
 
   private long electionNanos() {
-    return electionTime.nanos(view.failoverNanos());
+    return electionTime.estimateNanos(view.failoverNanos());
   }
 }

@@ -92,7 +92,7 @@ final class SuccessionRound {
 
   /** Whether some fault can make a follower lag, while a majority remains without it. */
   boolean isPossible() {
-    return faults.has(causesLag) && followers.size() > 1;
+    return faults.hasTypeMatching(causesLag) && followers.size() > 1;
   }
 
   /**
@@ -122,7 +122,7 @@ final class SuccessionRound {
       crashInRecovery();
     }
     if (!plan.votersLeaveFirst()) {
-      steps.runLoadUpToElectionTimes(1);
+      steps.runLoadForAtMostElectionTimes(1);
       voterHeals.add(isolate(lastVoterToLeave));
     }
     buildUpLag(plan.voterLag(), snapshotLagNanos);
@@ -148,7 +148,7 @@ final class SuccessionRound {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
     RoundStep leaderHeal = isolate(leaving, isolatesNodes);
-    if (faults.has(damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
+    if (faults.hasTypeMatching(damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
       electWithDamagedData(voterHeals);
       steps.add(leaderHeal);
       return;
@@ -161,7 +161,7 @@ final class SuccessionRound {
         extraFaults.get(RejoinPoint.ELECTION),
         /* hasMajorityWithoutNode= */ false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    steps.runLoadUpToElectionTimes(1);
+    steps.runLoadForAtMostElectionTimes(1);
     rejoin(
         List.of(leaderHeal),
         targets.leader(),
@@ -180,7 +180,7 @@ final class SuccessionRound {
             (chooser, type) -> Fault.onNodes(type, List.of(successor())));
     steps.addAll(voterHeals);
     steps.awaitElection();
-    steps.runLoadUpToElectionTimes(1);
+    steps.runLoadForAtMostElectionTimes(1);
     steps.add(restore);
   }
 
@@ -209,7 +209,7 @@ final class SuccessionRound {
       String node,
       @Nullable ExtraFault extraFault,
       boolean hasMajorityWithoutNode) {
-    if (extraFault == ExtraFault.AT_SYSCALL && faults.has(isSyscallFault)) {
+    if (extraFault == ExtraFault.AT_SYSCALL && faults.hasTypeMatching(isSyscallFault)) {
       RoundStep restart = rejoinWithSyscallFault(heals, node);
       boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
       while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
@@ -219,7 +219,7 @@ final class SuccessionRound {
       return;
     }
     steps.addAll(heals);
-    if (extraFault == ExtraFault.RESTART_MAJORITY && faults.has(isKill)) {
+    if (extraFault == ExtraFault.RESTART_MAJORITY && faults.hasTypeMatching(isKill)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
       RoundStep restart =
           steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes);
@@ -246,7 +246,7 @@ final class SuccessionRound {
     if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().hasSlowFailover()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
-    steps.runLoadUpToElectionTimes(1);
+    steps.runLoadForAtMostElectionTimes(1);
     return restart;
   }
 
@@ -266,7 +266,7 @@ final class SuccessionRound {
     Predicate<FaultType> isPartition = filter.and(FaultType::isNodePartition);
     boolean prefersPartition =
         targets.view().hasSlowFailover()
-            && faults.has(isPartition)
+            && faults.hasTypeMatching(isPartition)
             && !faults.hasUntested(filter)
             && steps.percentChance(PREFER_PARTITION_PERCENT);
     return steps.inject(

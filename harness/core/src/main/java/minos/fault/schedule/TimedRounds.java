@@ -33,7 +33,7 @@ record TimedRounds(
     /** These steps, stably sorted by time, followed by a pause. */
     static Round withPause(List<Step> steps, Pace pace, Seed seed) {
       List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
-      long pauseNanos = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
+      long pauseNanos = seed.child("quiet").between(pace.quietMinNanos(), pace.quietMaxNanos());
       return new Round(sorted, sorted.getLast().nanos() + pauseNanos);
     }
   }
@@ -44,18 +44,19 @@ record TimedRounds(
 
   static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed, int roundsNeeded) {
     return RoundSchedule.of(
-        new TimedRounds(source, pace, seed, roundsNeeded, /* nextRound= */ 0, pace.firstStart()));
+        new TimedRounds(
+            source, pace, seed, roundsNeeded, /* nextRound= */ 0, pace.firstStartNanos()));
   }
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    boolean isInLastNeededRound = nextRound == roundsNeeded && !position.steps().isEmpty();
+    boolean isInLastNeededRound = nextRound == roundsNeeded && !position.remainingSteps().isEmpty();
     return nextRound < roundsNeeded || isInLastNeededRound;
   }
 
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
-    boolean isTooLate = startNanos + position.totalWaitNanos() > pace.lastStart();
+    boolean isTooLate = startNanos + position.nanosSpentInActions() > pace.latestStartNanos();
     if (isTooLate && nextRound >= roundsNeeded) {
       return Optional.empty();
     }

@@ -12,17 +12,17 @@ import minos.generate.Seed;
  * Rounds that each have a quiet period and then one fault. A cycle injects every selected fault
  * once, in random order.
  *
- * @param kinds the selected faults
- * @param cycle the faults left in the current cycle
+ * @param selectedFaults the selected faults
+ * @param remainingInCycle the faults left in the current cycle
  * @param isFirstCycle whether this is the first cycle, which always completes and shortens its
  *     quiet periods if needed
  * @param startNanos when the next fault begins; if empty, it begins after a random quiet period
  */
 record TurnRounds(
-    List<NamedFaults> kinds,
+    List<NamedFaults> selectedFaults,
     Pace pace,
     Seed seed,
-    List<NamedFaults> cycle,
+    List<NamedFaults> remainingInCycle,
     boolean isFirstCycle,
     OptionalLong startNanos)
     implements Rounds {
@@ -43,7 +43,7 @@ record TurnRounds(
                 seed,
                 cycle,
                 /* isFirstCycle= */ true,
-                OptionalLong.of(pace.firstStart())));
+                OptionalLong.of(pace.firstStartNanos())));
   }
 
   /**
@@ -62,54 +62,62 @@ record TurnRounds(
             seed,
             cycle,
             /* isFirstCycle= */ true,
-            OptionalLong.of(Math.min(pace.firstStart(), EARLY_START_NANOS))));
+            OptionalLong.of(Math.min(pace.firstStartNanos(), EARLY_START_NANOS))));
   }
 
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
-    if (cycle.isEmpty()) {
+    if (remainingInCycle.isEmpty()) {
       return new TurnRounds(
-              kinds, pace, seed.next(), seed.shuffle(kinds), /* isFirstCycle= */ false, startNanos)
+              selectedFaults,
+              pace,
+              seed.next(),
+              seed.shuffle(selectedFaults),
+              /* isFirstCycle= */ false,
+              startNanos)
           .draw(view, position, nanos);
     }
     long plannedStart =
-        startNanos.orElseGet(() -> nanos + seed.between(pace.quietMin(), pace.quietMax()));
-    if (!isFirstCycle && plannedStart > pace.lastStart()) {
+        startNanos.orElseGet(
+            () -> nanos + seed.between(pace.quietMinNanos(), pace.quietMaxNanos()));
+    if (!isFirstCycle && plannedStart > pace.latestStartNanos()) {
       return Optional.empty();
     }
-    Fault fault = cycle.getFirst().draw(seed.next());
+    Fault fault = remainingInCycle.getFirst().draw(seed.next());
     Seed nextSeed = seed.next().next();
     List<RoundStep> steps =
         List.of(
-            new RoundStep.Sleep(Math.min(plannedStart, pace.lastStart()) - nanos),
+            new RoundStep.Sleep(Math.min(plannedStart, pace.latestStartNanos()) - nanos),
             new RoundStep.Perform(
                 new FaultAction.Inject(fault), /* awaited= */ true, /* deferrable= */ true),
             new RoundStep.Sleep(
-                nextSeed.child("lasts").between(pace.durationMin(), pace.durationMax())),
+                nextSeed.child("lasts").between(pace.durationMinNanos(), pace.durationMaxNanos())),
             new RoundStep.Perform(
                 new FaultAction.Heal(fault.family()), /* awaited= */ true, /* deferrable= */ true));
     return Optional.of(
         new DrawnRound(
             steps,
             new TurnRounds(
-                kinds,
+                selectedFaults,
                 pace,
                 nextSeed,
-                cycle.subList(1, cycle.size()),
+                remainingInCycle.subList(1, remainingInCycle.size()),
                 isFirstCycle,
                 OptionalLong.empty())));
   }
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    boolean isInjectionAhead = position.steps().stream().anyMatch(TurnRounds::isInjection);
+    boolean isInjectionAhead = position.remainingSteps().stream().anyMatch(TurnRounds::isInjection);
     if (isInjectionAhead) {
       return isFirstCycle;
     }
     // A fault that was injected after the latest planned start counts as pending until it is
     // healed, so that clients get time to notice it.
-    boolean isLate = !position.steps().isEmpty() && position.lastActionNanos() > pace.lastStart();
-    return isLate || (isFirstCycle && !cycle.isEmpty());
+    boolean isLate =
+        !position.remainingSteps().isEmpty()
+            && position.lastActionNanos() > pace.latestStartNanos();
+    return isLate || (isFirstCycle && !remainingInCycle.isEmpty());
   }
 
   private static boolean isInjection(RoundStep step) {

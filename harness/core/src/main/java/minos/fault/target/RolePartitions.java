@@ -16,7 +16,7 @@ public final class RolePartitions {
   private RolePartitions() {}
 
   /** Whether this shape can isolate a single node of a role that is too small to split. */
-  public static boolean isolatesOne(PartitionShape shape) {
+  public static boolean isolatesOneNode(PartitionShape shape) {
     return shape == NamedPartitionShape.ONE || shape == NamedPartitionShape.LEADER;
   }
 

@@ -19,7 +19,7 @@ final class AdaptiveRate {
   private final MedianLatency latency = new MedianLatency();
   private Seed seed;
 
-  private long dueNanos;
+  private long nextStartNanos;
 
   /** The mean length of the next pause: a gap for each operation since the last pause. */
   private long accumulatedGapNanos;
@@ -41,13 +41,13 @@ final class AdaptiveRate {
   }
 
   /** When the next operation may begin. */
-  long dueNanos() {
-    return dueNanos;
+  long nextStartNanos() {
+    return nextStartNanos;
   }
 
   void recordStart(long nanos) {
     seed = seed.next();
-    long gapForLatency = Math.min(latency.nanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS);
+    long gapForLatency = Math.min(latency.estimateNanos() / TARGET_IN_FLIGHT, GAP_MAX_NANOS);
     accumulatedGapNanos += Math.max(gapMinNanos, gapForLatency);
     if (leftInBurst == 0 && seed.child("burst").below(BURST_CHANCE_ONE_IN) == 0) {
       leftInBurst = 1 + seed.child("size").below(BURST_EXTRA_OPERATIONS_MAX);
@@ -56,8 +56,9 @@ final class AdaptiveRate {
     }
     if (leftInBurst == 0) {
       // A load that is behind its schedule catches up by at most the accumulated gap.
-      long gapStartNanos = Math.max(dueNanos, nanos - accumulatedGapNanos);
-      dueNanos = gapStartNanos + seed.between(0, 2 * accumulatedGapNanos); // the gap, on average
+      long gapStartNanos = Math.max(nextStartNanos, nanos - accumulatedGapNanos);
+      nextStartNanos =
+          gapStartNanos + seed.between(0, 2 * accumulatedGapNanos); // the gap, on average
       accumulatedGapNanos = 0;
     }
   }

@@ -17,7 +17,8 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   Optional<BallastLoad> create(UnrecordedClient.Factory clients) {
     List<String> nodes = cluster.roles().clientNodes();
     var context =
-        new BallastLoad.LoadContext(plan.background(), nodes, clients, time, recorder::nanos);
+        new BallastLoad.LoadContext(
+            plan.background(), nodes, clients, time, recorder::nanosSinceStart);
     return plan.background().ballast().valueBytes().isPresent()
         ? Optional.of(new BallastLoad(context))
         : Optional.empty();
@@ -37,7 +38,10 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
       }
     });
     Runnable announceBallast =
-        () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, /* node= */ ""), recorder.nanos());
+        () ->
+            events.add(
+                new StoreEvent(StoreEvent.Kind.BALLAST, /* node= */ ""),
+                recorder.nanosSinceStart());
     time.after(
         startsAtOnce() ? 0 : plan.loadDuration().toNanos() / 2, () -> load.start(announceBallast));
   }

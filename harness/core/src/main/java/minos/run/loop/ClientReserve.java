@@ -42,7 +42,7 @@ final class ClientReserve {
   }
 
   /** Lets the next operation begin at once, because there is a new leader to ask. */
-  void allowNextAtOnce() {
+  void allowNextOperationAtOnce() {
     latestIndex = NO_OPERATION;
   }
 
@@ -50,7 +50,7 @@ final class ClientReserve {
    * When the next operation may begin; the time can become earlier if a pending operation
    * completes.
    */
-  long dueNanos(long nanos) {
+  long nextStartNanos(long nanos) {
     int idleClients = clientCount - pendingStartTimes.size();
     Long latestStart = pendingStartTimes.get(latestIndex);
     boolean isOnlyReserveIdle = idleClients <= clientCount / RESERVED_ONE_IN;

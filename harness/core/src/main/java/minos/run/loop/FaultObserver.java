@@ -153,7 +153,7 @@ final class FaultObserver {
   }
 
   /** Whether a fault has cut the power of all nodes right after an acknowledged change. */
-  boolean testsDurability(FaultRecord fault) {
+  boolean isPowerLossAfterRecentWrite(FaultRecord fault) {
     Long injectedNanos = fault.injectedNanos();
     if (injectedNanos == null || !fault.isTotalPowerLoss(cluster.roles())) {
       return false;
@@ -260,7 +260,7 @@ final class FaultObserver {
     if (firstAckNanos > injectedNanos) {
       return Optional.of("no change had been acknowledged before it");
     }
-    if (fault.isTotalPowerLoss(cluster.roles()) && !testsDurability(fault)) {
+    if (fault.isTotalPowerLoss(cluster.roles()) && !isPowerLossAfterRecentWrite(fault)) {
       return Optional.of("no change had been acknowledged in the second before it");
     }
     if (fault.availability().operations() == 0) {

@@ -98,7 +98,7 @@ final class FaultPacer {
 
   /**
    * Returns the next step of the schedule. The same step is returned until it is {@linkplain
-   * #consume consumed}.
+   * #advancePast consumed}.
    */
   Next next(long nanos) {
     boolean mayAwaitFirstLeader =
@@ -151,8 +151,10 @@ final class FaultPacer {
     }
     boolean hasTestedDurability =
         nemesis.records().stream()
-            .anyMatch(fault -> observer.testsDurability(fault) && countsAsTested(fault));
-    OpeningCoverage opening = hasTestedDurability ? skippedOpening.withBlackout() : skippedOpening;
+            .anyMatch(
+                fault -> observer.isPowerLossAfterRecentWrite(fault) && countsAsTested(fault));
+    OpeningCoverage opening =
+        hasTestedDurability ? skippedOpening.withPowerLossOfAllNodes() : skippedOpening;
     StoreMemory memory = plan.faults().storeMemory();
     return new StoreView(
         roles,
@@ -179,7 +181,7 @@ final class FaultPacer {
   }
 
   /** Advances the schedule past the given step. */
-  void consume(Next next, long nanos) {
+  void advancePast(Next next, long nanos) {
     switch (next) {
       case Next.WaitForTime wait -> schedule = wait.remaining();
       case Next.WaitForEvent await -> schedule = await.remaining();

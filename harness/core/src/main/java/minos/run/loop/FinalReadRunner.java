@@ -97,8 +97,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     this.plan = plan;
     this.readDecorator = readDecorator;
     this.recorder = recorder;
-    this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
-    this.startNanos = recorder.nanos();
+    this.loop = new ReadBackLoop(this, processes, time, recorder::nanosSinceStart, RETRY_NANOS);
+    this.startNanos = recorder.nanosSinceStart();
     this.failoverNanos = failoverTime.toNanos();
     this.limitNanos = plan.timeouts().recovery(failoverTime).toNanos();
     this.deadlineNanos = startNanos + limitNanos;
@@ -140,8 +140,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   /** Sets a shorter time limit, which begins now. */
   void finishWithin(long nanos) {
-    limitNanos = Math.min(limitNanos, recorder.nanos() - startNanos + nanos);
-    deadlineNanos = Math.min(deadlineNanos, recorder.nanos() + nanos);
+    limitNanos = Math.min(limitNanos, recorder.nanosSinceStart() - startNanos + nanos);
+    deadlineNanos = Math.min(deadlineNanos, recorder.nanosSinceStart() + nanos);
     isStopping = true;
   }
 
@@ -174,12 +174,13 @@ final class FinalReadRunner implements ReadBackLoop.Check {
                   answeringNodes,
                   node ->
                       objectReads.readsFor(changed.unreadAt(node)).filter(ObjectReads::isReadOnly),
-                  recorder.nanos(),
+                  recorder.nanosSinceStart(),
                   failoverNanos));
     }
     if (stage == Stage.EACH_NODE) {
       boolean isRetry = !eachNodeRounds.orElseThrow().isProgressing();
-      List<Invocation> next = eachNodeRounds.orElseThrow().takeNextRound(recorder.nanos());
+      List<Invocation> next =
+          eachNodeRounds.orElseThrow().takeNextRound(recorder.nanosSinceStart());
       if (!next.isEmpty()) {
         return Optional.of(new Round(Generators.each(next), isRetry));
       }
@@ -201,7 +202,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    */
   private void restartTimeout() {
     if (!isStopping) {
-      deadlineNanos = recorder.nanos() + limitNanos;
+      deadlineNanos = recorder.nanosSinceStart() + limitNanos;
     }
   }
 
@@ -268,7 +269,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       lastError = error.toString();
     }
     if (stage == Stage.EACH_NODE) {
-      eachNodeRounds.orElseThrow().onCompletion(invocation, completion.type(), recorder.nanos());
+      eachNodeRounds
+          .orElseThrow()
+          .onCompletion(invocation, completion.type(), recorder.nanosSinceStart());
     } else if (!isOk && isPastDeadline()) {
       addMissing(Generators.once(invocation));
     } else if (!isOk) {
@@ -302,7 +305,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
       }
     }
     if (isOk) {
-      lastOkNanos = recorder.nanos();
+      lastOkNanos = recorder.nanosSinceStart();
     }
   }
 
@@ -310,7 +313,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   public Invocation nextAttempt(Invocation failed) {
     Invocation next = plan.operations().nextAttempt().apply(failed);
     boolean mayRetrySameNode =
-        plan.clients().areRouted() && recorder.nanos() - startNanos < SAME_NODE_RETRY_NANOS;
+        plan.clients().areRouted()
+            && recorder.nanosSinceStart() - startNanos < SAME_NODE_RETRY_NANOS;
     if (mayRetrySameNode
         && failed.extra().get(Client.CONTINUE_AT) instanceof String node
         && recorder.successesByNode().containsKey(node)) {
@@ -320,7 +324,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   private boolean isPastDeadline() {
-    return recorder.nanos() >= deadlineNanos;
+    return recorder.nanosSinceStart() >= deadlineNanos;
   }
 
   /** Records the remaining reads of a generator as missing. */
@@ -331,7 +335,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     missingReads.addAll(
         Lookahead.peekOperations(
             remaining,
-            recorder.nanos(),
+            recorder.nanosSinceStart(),
             /* process= */ any -> 0,
             /* stepsMax= */ Integer.MAX_VALUE));
   }

@@ -30,7 +30,8 @@ final class GeneratedOperationStarter implements OperationStarter {
     this.load = load;
     this.processes = processes;
     this.recorder = recorder;
-    this.queue = new GeneratorQueue(processes, time, recorder::nanos, this::beginGenerated);
+    this.queue =
+        new GeneratorQueue(processes, time, recorder::nanosSinceStart, this::beginGenerated);
     queue.setDelayFunction(this::delayNanos);
   }
 
@@ -74,7 +75,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   @Override
-  public void surge(int factor) {
+  public void setRateFactor(int factor) {
     queue.surge(factor);
   }
 
@@ -94,33 +95,34 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   /** How long to wait before trying to start the next operation; 0 to start it now. */
   private long delayNanos(long now) {
-    if (rate.isPresent() && now < rate.get().dueNanos()) {
-      return rate.get().dueNanos() - now;
+    if (rate.isPresent() && now < rate.get().nextStartNanos()) {
+      return rate.get().nextStartNanos() - now;
     }
-    long due = reserve.map(it -> it.dueNanos(now)).orElse(now);
+    long due = reserve.map(it -> it.nextStartNanos(now)).orElse(now);
     return now < due ? Math.min(due - now, RESERVE_POLL_NANOS) : 0;
   }
 
   private void beginGenerated(Invocation generated) {
-    rate.ifPresent(it -> it.recordStart(recorder.nanos()));
-    Invocation redirected = rereads.map(it -> it.rewrite(generated)).orElse(generated);
+    rate.ifPresent(it -> it.recordStart(recorder.nanosSinceStart()));
+    Invocation redirected = rereads.map(it -> it.redirectIfDue(generated)).orElse(generated);
     begin(rewriter.apply(redirected));
   }
 
   private void begin(Invocation invocation) {
-    long now = recorder.nanos();
+    long now = recorder.nanosSinceStart();
     processes.begin(invocation, completion -> onCompletion(invocation, completion, now));
   }
 
   private void onCompletion(Invocation invocation, Completion completion, long beganNanos) {
     Optional<Invocation> reread =
         rereads.flatMap(it ->
-            it.recordAndNextRead(invocation, completion.type(), beganNanos, recorder.nanos()));
+            it.recordAndNextRead(
+                invocation, completion.type(), beganNanos, recorder.nanosSinceStart()));
     if (reread.isPresent() && !isExhausted()) {
       begin(reread.get()); // The completed operation has just freed a process.
     }
     if (completion.type() == Op.Type.OK) {
-      rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));
+      rate.ifPresent(it -> it.latency().add(recorder.nanosSinceStart() - beganNanos));
     }
     queue.startFollowUps(invocation, completion, (next, answer) -> {});
   }

@@ -46,22 +46,22 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   @Override
-  public long nanos() {
+  public long nanosSinceStart() {
     return time.nanos() - startNanos;
   }
 
   @Override
-  public long startedOps() {
+  public long startedOpCount() {
     return total.invoked;
   }
 
   @Override
-  public long completedOps() {
+  public long completedOpCount() {
     return total.ok + total.fail + total.info;
   }
 
   @Override
-  public long okOps() {
+  public long okOpCount() {
     return total.ok;
   }
 
@@ -82,7 +82,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
     observer.recordInvocation(node);
     total.invoked++;
     tally(invocation.f()).invoked++;
-    Op op = record(invocation.op(nextIndex, nanos(), process));
+    Op op = record(invocation.op(nextIndex, nanosSinceStart(), process));
     changedObjects.onInvocation(op);
     return op;
   }
@@ -165,7 +165,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
     return record(
         new Op(
             nextIndex,
-            nanos(),
+            nanosSinceStart(),
             process,
             completion.type(),
             f,

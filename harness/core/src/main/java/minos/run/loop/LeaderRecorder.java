@@ -112,7 +112,7 @@ final class LeaderRecorder {
    * leaders that last less than a second.
    */
   void pollIfDue() {
-    if (cluster.answersWhoLeads() && recorder.nanos() >= nextPollNanos) {
+    if (cluster.answersWhoLeads() && recorder.nanosSinceStart() >= nextPollNanos) {
       poll();
     }
   }
@@ -123,7 +123,7 @@ final class LeaderRecorder {
       return;
     }
     isPolling = true;
-    long startNanos = recorder.nanos();
+    long startNanos = recorder.nanosSinceStart();
     time.offload(
         () -> {
           List<String> reportedLeaders = cluster.primaries();
@@ -132,7 +132,7 @@ final class LeaderRecorder {
         },
         attempt -> {
           isPolling = false;
-          long endNanos = recorder.nanos();
+          long endNanos = recorder.nanosSinceStart();
           nextPollNanos = endNanos + POLL_PAUSE_FACTOR * (endNanos - startNanos);
           recordLeaders(
               attempt instanceof Attempt.Succeeded<List<String>>(var reportedLeaders)
@@ -152,7 +152,8 @@ final class LeaderRecorder {
           new Completion(Op.Type.INFO, reportedLeaders, Map.of()));
     }
     if (hasChanged) {
-      lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
+      lastChange =
+          Optional.of(new RunResult.LeaderChange(recorder.nanosSinceStart(), reportedLeaders));
     }
     // The first leader has the highest term. If it was listed before, it is not newly elected:
     // a stale leader also becomes the first when its successor stops.
@@ -167,7 +168,7 @@ final class LeaderRecorder {
     }
     if (isElected) {
       StoreEvent election = new StoreEvent(StoreEvent.Kind.LEADER, reportedLeaders.getFirst());
-      recorder.observer().events().add(election, recorder.nanos());
+      recorder.observer().events().add(election, recorder.nanosSinceStart());
     }
   }
 
@@ -188,7 +189,7 @@ final class LeaderRecorder {
               if (event.kind() == StoreEvent.Kind.LEADER) {
                 pollAfterChange();
               } else {
-                events.add(event, recorder.nanos());
+                events.add(event, recorder.nanosSinceStart());
               }
             }));
   }

@@ -55,8 +55,8 @@ final class LoadLength {
    * early. A failed restart alone may be transient.
    */
   private boolean hasCrashedAtRestart() {
-    if (nemesis.failedRestarts() > seenRestartFailures) {
-      seenRestartFailures = nemesis.failedRestarts();
+    if (nemesis.failedRestartCount() > seenRestartFailures) {
+      seenRestartFailures = nemesis.failedRestartCount();
       hasCrashedAtRestart = !cluster.deaths().isEmpty();
     }
     return hasCrashedAtRestart;
@@ -64,7 +64,7 @@ final class LoadLength {
 
   boolean isLoadOver() {
     long plannedNanos = plan.loadDuration().toNanos();
-    long overtimeNanos = recorder.nanos() - plannedNanos;
+    long overtimeNanos = recorder.nanosSinceStart() - plannedNanos;
     // Later faults would wait in vain for a majority that needs the failed server.
     if (plan.faults().isDense() && hasCrashedAtRestart()) {
       return true;

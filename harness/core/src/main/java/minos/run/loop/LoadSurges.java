@@ -40,7 +40,7 @@ final class LoadSurges {
    * Schedules a surge around the next start or end of a fault, replacing any surge scheduled
    * before.
    */
-  void expectActionIn(long nanos) {
+  void expectNemesisActionIn(long nanos) {
     if (factor == NO_SURGE_FACTOR) {
       return;
     }
@@ -65,7 +65,7 @@ final class LoadSurges {
       return;
     }
     if (endTimer == null) {
-      load.surge(factor);
+      load.setRateFactor(factor);
     } else {
       endTimer.cancel();
     }
@@ -74,6 +74,6 @@ final class LoadSurges {
 
   private void endSurge() {
     endTimer = null;
-    load.surge(NO_SURGE_FACTOR);
+    load.setRateFactor(NO_SURGE_FACTOR);
   }
 }

@@ -30,7 +30,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   private final Time time;
   private final HistoryRecorder recorder;
   private final long timeoutNanos;
-  private final ClientReserve reserve;
+  private final ClientReserve clientReserve;
   private final List<Slot> slots = new ArrayList<>();
   private final ArrayDeque<Slot> idleSlots = new ArrayDeque<>();
   private Runnable onIdle = () -> {};
@@ -55,7 +55,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     this.time = time;
     this.recorder = recorder;
     this.timeoutNanos = timeout.toNanos();
-    this.reserve = new ClientReserve(clients.size(), timeoutNanos);
+    this.clientReserve = new ClientReserve(clients.size(), timeoutNanos);
     for (int process = 0; process < clients.size(); process++) {
       Slot slot = new Slot(process, clients.get(process));
       slots.add(slot);
@@ -75,8 +75,8 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   }
 
   /** Holds some clients back, so that hanging requests cannot block all of them. */
-  ClientReserve reserve() {
-    return reserve;
+  ClientReserve clientReserve() {
+    return clientReserve;
   }
 
   int slotCount() {
@@ -185,7 +185,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       Pending operation =
           new Pending(recorder.recordInvocation(process, sent, node), onCompletion, routedOp);
       pending = operation;
-      reserve.recordStart(operation.op);
+      clientReserve.recordStart(operation.op);
       scheduleTimeoutCheck(timeoutNanos);
       try {
         client.invoke(operation.op, completion -> onAnswer(operation, completion));
@@ -250,7 +250,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
 
     private void end(Pending operation, Completion completion, boolean needsNewProcess) {
       recorder.recordCompletion(operation.op, completion, node);
-      reserve.recordCompletion(operation.op, completion.type(), recorder.nanos());
+      clientReserve.recordCompletion(operation.op, completion.type(), recorder.nanosSinceStart());
       operation.routedOp.ifPresent(routedOp -> routedOp.end(completion.type()));
       pending = null;
       if (needsNewProcess) {
@@ -277,7 +277,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     private void checkTimeout() {
       isTimerSet = false;
       if (pending != null) {
-        long remainingNanos = pending.op.time() + timeoutNanos - recorder.nanos();
+        long remainingNanos = pending.op.time() + timeoutNanos - recorder.nanosSinceStart();
         if (remainingNanos > 0) {
           scheduleTimeoutCheck(remainingNanos);
         } else {

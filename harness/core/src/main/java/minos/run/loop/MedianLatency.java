@@ -18,7 +18,7 @@ final class MedianLatency {
     estimateNanos += latencyNanos > estimateNanos ? step : -step;
   }
 
-  long nanos() {
+  long estimateNanos() {
     return estimateNanos;
   }
 

@@ -52,7 +52,7 @@ final class NemesisProcess {
   private boolean isAwaitingCall;
 
   private boolean isHealing;
-  private int failedRestarts;
+  private int failedRestartCount;
   private long slowestRestartNanos;
   private boolean stopped;
 
@@ -107,7 +107,7 @@ final class NemesisProcess {
     }
     cancelTimer();
     awaitedEvent = Optional.empty();
-    long now = recorder.nanos();
+    long now = recorder.nanosSinceStart();
     Next next = pacer.next(now);
     switch (next) {
       case Next.Begin(
@@ -122,7 +122,7 @@ final class NemesisProcess {
         if (!blocking.isEmpty()) {
           return; // this method is called again when a running call completes
         }
-        pacer.consume(next, now);
+        pacer.advancePast(next, now);
         if (!isAwaited) {
           // Schedule this first: in virtual time, the call below blocks until it completes.
           Time.Timer ignored = time.after(/* delayNanos= */ 1, this::advanceConcurrently);
@@ -132,12 +132,12 @@ final class NemesisProcess {
         startCall(action, firesInBackground ? this::advanceUnlessAwaiting : this::advance);
       }
       case Next.WaitForTime(long until, FaultSchedule rest) -> {
-        pacer.consume(next, now);
-        loadSurges.expectActionIn(until - now);
+        pacer.advancePast(next, now);
+        loadSurges.expectNemesisActionIn(until - now);
         advanceIn(Math.max(1, until - now));
       }
       case Next.WaitForEvent(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
-        pacer.consume(next, now);
+        pacer.advancePast(next, now);
         awaitedEvent = Optional.of(event);
         advanceIn(Math.max(1, until - now));
       }
@@ -226,7 +226,7 @@ final class NemesisProcess {
 
   private void recordRestart(Completion completion, long durationNanos) {
     if (completion.extra().containsKey("error")) {
-      failedRestarts++;
+      failedRestartCount++;
     } else {
       slowestRestartNanos = Math.max(slowestRestartNanos, durationNanos);
     }
@@ -243,8 +243,8 @@ final class NemesisProcess {
   }
 
   /** How often a server did not start again after a fault. */
-  int failedRestarts() {
-    return failedRestarts;
+  int failedRestartCount() {
+    return failedRestartCount;
   }
 
   boolean hasActiveFault() {
@@ -287,7 +287,7 @@ final class NemesisProcess {
     }
     recorder.recordNemesis(
         invocation, new Completion(Op.Type.INFO, invocation.value(), invocation.extra()));
-    long limitNanos = callLimitNanos * nemesis.sequentialSteps(action);
+    long limitNanos = callLimitNanos * nemesis.sequentialStepCount(action);
     NemesisCall call = new NemesisCall(action, limitNanos, onDone);
     runningCalls.put(call, nemesis.footprint(action));
     call.timeoutTimer = time.after(limitNanos, call::giveUp);
@@ -300,7 +300,7 @@ final class NemesisProcess {
     private final Invocation invocation;
     private final long limitNanos;
     private final Runnable onDone;
-    private final long startNanos = recorder.nanos();
+    private final long startNanos = recorder.nanosSinceStart();
     private Time.@Nullable Timer timeoutTimer;
     private boolean hasEnded;
 
@@ -312,7 +312,7 @@ final class NemesisProcess {
     }
 
     long elapsedNanos() {
-      return recorder.nanos() - startNanos;
+      return recorder.nanosSinceStart() - startNanos;
     }
 
     boolean isArmed() {
@@ -336,20 +336,20 @@ final class NemesisProcess {
       runningCalls.remove(this);
       completedCallNanos += elapsedNanos();
       if (runningCalls.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
-        observer.onFaultInjected(nemesis.records(), recorder.nanos());
+        observer.onFaultInjected(nemesis.records(), recorder.nanosSinceStart());
       }
       if (isArmed() && hasLatestArmedFaultFired()) {
         StoreEvent event = new StoreEvent(StoreEvent.Kind.ARMED_CALL, /* node= */ "");
-        observer.events().add(event, recorder.nanos());
+        observer.events().add(event, recorder.nanosSinceStart());
       }
       if (action instanceof FaultAction.Heal) {
-        observer.overwriteGuard().onHealEnd(recorder.nanos());
+        observer.overwriteGuard().onHealEnd(recorder.nanosSinceStart());
         if (action.family().has(FamilyTrait.TAKES_NODES_DOWN)) {
           recordRestart(completion, elapsedNanos());
         }
         StoreEvent.Kind event =
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
-        observer.events().add(new StoreEvent(event, /* node= */ ""), recorder.nanos());
+        observer.events().add(new StoreEvent(event, /* node= */ ""), recorder.nanosSinceStart());
       }
       onFaultChange.run();
       loadSurges.onActionEnd();

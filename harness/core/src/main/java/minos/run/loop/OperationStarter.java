@@ -16,7 +16,7 @@ interface OperationStarter {
    *
    * @param factor the rate multiplier; 1 ends the surge
    */
-  default void surge(int factor) {}
+  default void setRateFactor(int factor) {}
 
   /**
    * Starts no more operations.

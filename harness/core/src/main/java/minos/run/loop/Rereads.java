@@ -63,7 +63,7 @@ final class Rereads {
   }
 
   /** Redirects every second read to one of the newest unread suspects, if any. */
-  Invocation rewrite(Invocation next) {
+  Invocation redirectIfDue(Invocation next) {
     if (!isRead(next) || unread.isEmpty()) {
       return next;
     }

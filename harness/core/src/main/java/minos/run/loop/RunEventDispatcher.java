@@ -68,8 +68,8 @@ final class RunEventDispatcher {
     rereads.ifPresent(Rereads::afterFault);
     ballast.ifPresent(load -> reportCutOffLeader(faults, load));
     if (reactsToStore) {
-      situations.onFaultsChanged(faults, recorder.nanos());
-      steadyLeader.onFault(recorder.nanos());
+      situations.onFaultsChanged(faults, recorder.nanosSinceStart());
+      steadyLeader.onFault(recorder.nanosSinceStart());
     }
   }
 
@@ -89,9 +89,9 @@ final class RunEventDispatcher {
 
   private void onElection(ClientReserve reserve) {
     router.ifPresent(it -> leaders.lastLeader().ifPresent(it::onLeaderElected));
-    reserve.allowNextAtOnce();
+    reserve.allowNextOperationAtOnce();
     router.ifPresent(ClientRouter::probeAllNodes);
-    rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.formerLeader()));
+    rereads.ifPresent(it -> it.afterElection(recorder.nanosSinceStart(), leaders.formerLeader()));
   }
 
   private void onEvent(StoreEvent.Kind kind) {

@@ -138,9 +138,9 @@ public final class Runner {
         new NemesisProcess(
             nemesis, pacer, onFaultChange, time, recorder, surges, injectOrHealTimeout);
     this.status = new StatusReporter(recorder, nemesis, leaders, listener);
-    this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
+    this.steps = new RunSteps(time, this::afterTask, recorder::nanosSinceStart, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
-    dispatcher.watch(processes.reserve(), ballast);
+    dispatcher.watch(processes.clientReserve(), ballast);
   }
 
   private GeneratedOperationStarter generatedLoad() {
@@ -148,9 +148,9 @@ public final class Runner {
         new GeneratedOperationStarter(plan.operations().load(), processes, time, recorder);
     return plan.clients().areRouted()
         ? generated
-            .withReserve(processes.reserve())
-            .withRewriter(
-                next -> recorder.observer().overwriteGuard().rewrite(next, recorder.nanos()))
+            .withReserve(processes.clientReserve())
+            .withRewriter(next ->
+                recorder.observer().overwriteGuard().rewrite(next, recorder.nanosSinceStart()))
         : generated;
   }
 
@@ -222,7 +222,7 @@ public final class Runner {
 
   /** Nanoseconds since the run began. */
   public long nanos() {
-    return recorder.nanos();
+    return recorder.nanosSinceStart();
   }
 
   /**
@@ -335,7 +335,7 @@ public final class Runner {
     if (stopRequested) {
       finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_READS_LIMIT_NANOS));
     }
-    if (ticks.tickBeginsSecond(recorder.nanos())) {
+    if (ticks.countTickAndCheckNewSecond(recorder.nanosSinceStart())) {
       status.beginSecond();
       reportStatus();
       leaders.poll();
@@ -343,7 +343,7 @@ public final class Runner {
     } else {
       leaders.pollIfDue();
     }
-    time.after(ticks.planNextTick(recorder.nanos()), this::tick);
+    time.after(ticks.planNextTick(recorder.nanosSinceStart()), this::tick);
   }
 
   private void reportStatus() {
@@ -367,7 +367,7 @@ public final class Runner {
         faults(),
         new RunResult.Servers(
             cluster.exits().stream()
-                .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
+                .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanosSinceStart()))
                 .toList(),
             ticks.overloadEvidence(cluster),
             cluster.takeover().toNanos(),

@@ -60,7 +60,8 @@ final class ScriptedOperationStarter implements OperationStarter {
     timers.clear();
     for (Op op : script.subList(dueCount, script.size())) {
       timers.add(
-          time.after(Math.max(0, op.time() + shiftNanos - recorder.nanos()), () -> onDue(op)));
+          time.after(
+              Math.max(0, op.time() + shiftNanos - recorder.nanosSinceStart()), () -> onDue(op)));
     }
   }
 

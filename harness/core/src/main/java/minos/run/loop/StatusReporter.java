@@ -27,15 +27,15 @@ final class StatusReporter {
 
   /** Call once a second, to measure the throughput. */
   void beginSecond() {
-    completedInLastSecond = recorder.completedOps() - completedBeforeThisSecond;
-    completedBeforeThisSecond = recorder.completedOps();
+    completedInLastSecond = recorder.completedOpCount() - completedBeforeThisSecond;
+    completedBeforeThisSecond = recorder.completedOpCount();
   }
 
   void report(Phase phase) {
     listener.accept(
         new RunStatus(
             phase,
-            recorder.nanos(),
+            recorder.nanosSinceStart(),
             recorder.counts(),
             completedInLastSecond,
             nemesis.unhealedLabels(),

@@ -17,7 +17,7 @@ final class Ticks {
   private long longestDelayNanos;
 
   /** Counts a tick, and returns whether it is the first tick of a second. */
-  boolean tickBeginsSecond(long nanos) {
+  boolean countTickAndCheckNewSecond(long nanos) {
     longestDelayNanos = Math.max(longestDelayNanos, nanos - nextTickDueNanos);
     boolean beginsSecond = count % TICKS_PER_SECOND == 0;
     count++;

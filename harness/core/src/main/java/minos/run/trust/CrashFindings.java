@@ -23,7 +23,7 @@ record CrashFindings(List<FaultRecord> faults) {
     Map<List<Object>, Finding> byNodeAndSignature = new LinkedHashMap<>();
     List<ServerExit> inTimeOrder =
         exits.stream()
-            .sorted(Comparator.comparingLong(it -> it.nanos().orElse(Long.MAX_VALUE)))
+            .sorted(Comparator.comparingLong(it -> it.exitTimeNanos().orElse(Long.MAX_VALUE)))
             .toList();
     for (ServerExit exit : inTimeOrder) {
       Finding finding = toFinding(exit, coreStack(exit, exits));
@@ -39,7 +39,7 @@ record CrashFindings(List<FaultRecord> faults) {
   private static String coreStack(ServerExit exit, List<ServerExit> all) {
     return Stream.concat(
             Stream.of(exit), all.stream().filter(other -> areAlikeAndSimultaneous(exit, other)))
-        .map(ServerExit::coreStack)
+        .map(ServerExit::coreDumpStack)
         .filter(stack -> !stack.isEmpty())
         .findFirst()
         .orElse("");
@@ -47,27 +47,29 @@ record CrashFindings(List<FaultRecord> faults) {
 
   private static boolean areAlikeAndSimultaneous(ServerExit one, ServerExit other) {
     return one.status().equals(other.status())
-        && one.nanos().isPresent()
-        && other.nanos().isPresent()
-        && Math.abs(one.nanos().getAsLong() - other.nanos().getAsLong())
+        && one.exitTimeNanos().isPresent()
+        && other.exitTimeNanos().isPresent()
+        && Math.abs(one.exitTimeNanos().getAsLong() - other.exitTimeNanos().getAsLong())
             < SIMULTANEOUS_WITHIN_NANOS;
   }
 
   private Finding toFinding(ServerExit exit, String coreStack) {
     List<FaultRecord> earlierFaults =
         faults.stream()
-            .filter(fault -> fault.requestedNanos() <= exit.nanos().orElse(Long.MAX_VALUE))
+            .filter(fault -> fault.requestedNanos() <= exit.exitTimeNanos().orElse(Long.MAX_VALUE))
             .toList();
     String prefix =
         earlierFaults.isEmpty() ? "Node failed without an injected fault: " : "Node failed: ";
     String when =
-        exit.nanos().isEmpty() || earlierFaults.isEmpty()
+        exit.exitTimeNanos().isEmpty() || earlierFaults.isEmpty()
             ? ""
-            : " " + describeTiming(exit.node(), exit.nanos().getAsLong(), earlierFaults);
+            : " " + describeTiming(exit.node(), exit.exitTimeNanos().getAsLong(), earlierFaults);
     ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
     String sentence = exit.message().endsWith(".") ? exit.message() : exit.message() + ".";
     return Finding.of(RunCheck.NODES, /* isViolation= */ false, List.of(prefix + sentence + when))
-        .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
+        .with(
+            report.signature(),
+            Finding.Evidence.at(exit.node(), exit.exitTimeNanos(), report.text()));
   }
 
   private static String describeTiming(

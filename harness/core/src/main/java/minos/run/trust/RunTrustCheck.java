@@ -38,7 +38,7 @@ public final class RunTrustCheck {
   public static Outcome check(RunResult result) {
     FaultTrustCheck faultCheck = new FaultTrustCheck(result);
     Outcome outcome =
-        Outcome.EMPTY.withChecks(
+        Outcome.EMPTY.withPerformedChecks(
             RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
     for (Verdict verdict : result.operations().coverage().background().verdicts()) {
       outcome = outcome.withCheckResult(RunCheck.fromLabel(verdict.checker()), verdict);

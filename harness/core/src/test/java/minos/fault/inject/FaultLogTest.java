@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FaultLogTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  private record Seen(long nanos, long startedOps, long completedOps, long okOps)
+  private record Seen(
+      long nanosSinceStart, long startedOpCount, long completedOpCount, long okOpCount)
       implements Nemesis.LoadProgress {}
 
   @ParameterizedTest(name = "{0} killed after {1} answers: {2}")

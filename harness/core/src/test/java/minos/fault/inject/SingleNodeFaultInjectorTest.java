@@ -49,11 +49,13 @@ class SingleNodeFaultInjectorTest {
   void takes_it_from_the_same_minority_all_over_the_run() {
     DataLossLimit promises = new DataLossLimit(() -> Roles.singleRole(Deployment.nodeNames(5)));
 
-    assertEquals(List.of("n4"), promises.reserveLoss(List.of("n4")));
-    assertEquals(List.of("n2"), promises.reserveLoss(List.of("n2", "n3")));
-    assertEquals(List.of("n4"), promises.reserveLoss(List.of("n1", "n4")));
+    assertEquals(List.of("n4"), promises.reserveNodesThatMayLoseData(List.of("n4")));
+    assertEquals(List.of("n2"), promises.reserveNodesThatMayLoseData(List.of("n2", "n3")));
+    assertEquals(List.of("n4"), promises.reserveNodesThatMayLoseData(List.of("n1", "n4")));
     assertEquals(
-        List.of("n2"), promises.reserveLoss(List.of("n5")), "rather one again than nobody");
+        List.of("n2"),
+        promises.reserveNodesThatMayLoseData(List.of("n5")),
+        "rather one again than nobody");
   }
 
   @Test
@@ -62,11 +64,13 @@ class SingleNodeFaultInjectorTest {
     assertEquals(
         List.of("n1", "n5"), promises.reserveRemoval(List.of("n1", "n5")), "nothing is lost yet");
     assertEquals(
-        List.of("n1"), promises.reserveLoss(List.of("n3")), "who is away is missed by nobody");
+        List.of("n1"),
+        promises.reserveNodesThatMayLoseData(List.of("n3")),
+        "who is away is missed by nobody");
 
     promises.markAllRejoined();
 
-    assertEquals(List.of("n3"), promises.reserveLoss(List.of("n3")));
+    assertEquals(List.of("n3"), promises.reserveNodesThatMayLoseData(List.of("n3")));
     assertEquals(List.of("n1"), promises.reserveRemoval(List.of("n5")), "n1 and n3 were hurt");
   }
 

@@ -47,7 +47,9 @@ class DenseRoundChooserTest {
   void tries_a_blackout_twice_and_not_at_all_once_it_is_tested() {
     assertEquals(2, choose(SLOW, OpeningCoverage.NONE).roundCount(RoundKind.BLACKOUT));
     assertEquals(
-        0, choose(SLOW, OpeningCoverage.NONE.withBlackout()).roundCount(RoundKind.BLACKOUT));
+        0,
+        choose(SLOW, OpeningCoverage.NONE.withPowerLossOfAllNodes())
+            .roundCount(RoundKind.BLACKOUT));
   }
 
   @Test
@@ -69,7 +71,8 @@ class DenseRoundChooserTest {
   @Test
   void prefers_a_type_that_the_suite_has_missed_until_this_run_has_tried_it() {
     Set<FaultType> allButStop = Set.of(BuiltInFaultType.KILL, BuiltInFaultType.POWER_LOSS);
-    PastRounds triedStop = PastRounds.NONE.plus(RoundKind.OTHER, List.of(BuiltInFaultType.STOP));
+    PastRounds triedStop =
+        PastRounds.NONE.withRound(RoundKind.OTHER, List.of(BuiltInFaultType.STOP));
 
     int usually = roundsWithStop(Set.of(), PastRounds.NONE);
     int ifMissed = roundsWithStop(allButStop, PastRounds.NONE);
@@ -80,7 +83,7 @@ class DenseRoundChooserTest {
 
   /** Draws the next round with many seeds, and counts those with a graceful stop. */
   private static int roundsWithStop(Set<FaultType> testedInSuite, PastRounds past) {
-    OpeningCoverage opening = OpeningCoverage.NONE.withBlackout();
+    OpeningCoverage opening = OpeningCoverage.NONE.withPowerLossOfAllNodes();
     StoreView view =
         view(
             SLOW,

@@ -168,7 +168,7 @@ class FaultScriptTest {
     assertEquals(
         List.of("kill-leader", "partition-one"),
         new FaultScript("s", List.of(kill, cut, kill))
-            .kinds().stream().map(NamedFaults::name).toList());
+            .distinctFaults().stream().map(NamedFaults::name).toList());
   }
 
   @Test

@@ -73,7 +73,7 @@ class StuckStoreTest {
     assertEquals(
         List.of(
             new RoundStep.Await(Kind.WRITE, RoundStep.Purpose.RECOVERY), killLeader, restart(2)),
-        ((RoundSchedule) begin.remaining()).position().steps());
+        ((RoundSchedule) begin.remaining()).position().remainingSteps());
   }
 
   @Test
@@ -118,7 +118,11 @@ class StuckStoreTest {
             List.of(unhealed),
             SECOND,
             new StoreView.TestCoverage(
-                KINDS, OpeningCoverage.NONE.withBlackout(), Map.of(), Set.of(), Set.of()));
+                KINDS,
+                OpeningCoverage.NONE.withPowerLossOfAllNodes(),
+                Map.of(),
+                Set.of(),
+                Set.of()));
     return new RoundSchedule(
         dense.rounds(),
         dense.electionTime(),

@@ -54,10 +54,12 @@ class TurnRoundsTest {
 
   @Test
   void gives_a_new_cluster_time_for_its_first_leader_however_many_faults_there_are() {
-    assertEquals(500_000_000, Pace.fitToRun(Duration.ofSeconds(20), 30).firstStart());
-    assertEquals(2_000_000_000, Pace.fitToRun(Duration.ofSeconds(60), 3).firstStart());
+    assertEquals(500_000_000, Pace.fitToRun(Duration.ofSeconds(20), 30).firstStartNanos());
+    assertEquals(2_000_000_000, Pace.fitToRun(Duration.ofSeconds(60), 3).firstStartNanos());
     assertEquals(
-        250_000_000, Pace.fitToRun(Duration.ofSeconds(1), 3).firstStart(), "a quarter at most");
+        250_000_000,
+        Pace.fitToRun(Duration.ofSeconds(1), 3).firstStartNanos(),
+        "a quarter at most");
   }
 
   @Test
@@ -74,7 +76,7 @@ class TurnRoundsTest {
   @ValueSource(ints = {5, 30, 60})
   void begins_nothing_that_would_end_with_the_run_before_clients_have_met_it(int seconds) {
     Pace pace = Pace.fitToRun(Duration.ofSeconds(seconds), DEFAULTS.size());
-    long latest = seconds * 1_000_000_000L - pace.durationMin();
+    long latest = seconds * 1_000_000_000L - pace.durationMinNanos();
 
     for (long seed = 0; seed < 200; seed++) {
       for (ScheduledAction step : steps(pace, new Seed(seed), seconds)) {

@@ -23,7 +23,7 @@ class AdaptiveRateTest {
   private static List<Long> begins(long latencyMillis) {
     AdaptiveRate rate = new AdaptiveRate(150, new Seed(1));
     List<Long> begins = new ArrayList<>();
-    for (long now = 0; now < 60 * SECOND; now = Math.max(now, rate.dueNanos())) {
+    for (long now = 0; now < 60 * SECOND; now = Math.max(now, rate.nextStartNanos())) {
       begins.add(now);
       rate.recordStart(now);
       rate.latency().add(begins.size() % 10 == 0 ? 2 * SECOND : latencyMillis * 1_000_000);

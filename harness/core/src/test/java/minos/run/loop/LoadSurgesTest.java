@@ -71,7 +71,7 @@ class LoadSurgesTest {
     OperationStarter load =
         new OperationStarter() {
           @Override
-          public void surge(int factor) {
+          public void setRateFactor(int factor) {
             changes.add("%d at %d ms".formatted(factor, runs.time.nanos() / 1_000_000));
           }
 

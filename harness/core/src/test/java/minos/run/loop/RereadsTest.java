@@ -66,7 +66,7 @@ class RereadsTest {
 
     assertEquals(
         List.of(read, new Invocation("read", 7L, null), write),
-        Stream.of(read, read, write).map(rereads::rewrite).toList());
+        Stream.of(read, read, write).map(rereads::redirectIfDue).toList());
   }
 
   @Test

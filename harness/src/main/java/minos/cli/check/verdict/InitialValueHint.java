@@ -220,7 +220,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   private static boolean hasGarbageReads(Verdict verdict) {
     return Verdicts.counterexamples(verdict)
-        .anyMatch(example -> example.certificate().rule().equals(GARBAGE_READ_RULE));
+        .anyMatch(example -> example.certificate().anomalyName().equals(GARBAGE_READ_RULE));
   }
 
   /** For each invalid object, the index of the non-linearizable operation. */

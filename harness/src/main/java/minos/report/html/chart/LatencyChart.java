@@ -27,7 +27,8 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final double MIN_SHARE_OF_CELL = 0.25;
 
   void draw(MarkupWriter markup) {
-    List<OperationSpan> completed = spans.stream().filter(span -> span.latency() >= 0).toList();
+    List<OperationSpan> completed =
+        spans.stream().filter(span -> span.latencyNanos() >= 0).toList();
     Scale scale = Scale.of(completed, top, bottom);
     scale.draw(markup);
     boolean binned = completed.size() > DOTS_MAX;
@@ -47,7 +48,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     for (OperationSpan span : completed) {
       paths
           .computeIfAbsent(span.outcome(), outcome -> new StringBuilder())
-          .append(svgPathOfMark(span.outcome(), axis.x(span.startTime()), scale.y(span.latency())));
+          .append(
+              svgPathOfMark(
+                  span.outcome(), axis.x(span.startTime()), scale.y(span.latencyNanos())));
     }
     return paths;
   }
@@ -72,7 +75,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     int[][] totals = new int[COLUMNS][ROWS];
     for (OperationSpan span : completed) {
       int column = (int) ((axis.x(span.startTime()) - ChartFrame.LEFT) / width);
-      int row = (int) ((scale.y(span.latency()) - top) / height);
+      int row = (int) ((scale.y(span.latencyNanos()) - top) / height);
       int[][] grid = grids.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS][ROWS]);
       grid[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
       totals[Math.clamp(column, 0, COLUMNS - 1)][Math.clamp(row, 0, ROWS - 1)]++;
@@ -107,12 +110,12 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     static Scale of(List<OperationSpan> completed, double top, double bottom) {
       long min =
           completed.stream()
-              .mapToLong(OperationSpan::latency)
+              .mapToLong(OperationSpan::latencyNanos)
               .min()
               .orElse(EMPTY_CHART_LATENCY_NANOS);
       long max =
           completed.stream()
-              .mapToLong(OperationSpan::latency)
+              .mapToLong(OperationSpan::latencyNanos)
               .max()
               .orElse(EMPTY_CHART_LATENCY_NANOS);
       int minExponent = (int) Math.floor(Math.log10((double) Math.max(1, min)));

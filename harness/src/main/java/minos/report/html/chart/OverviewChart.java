@@ -38,8 +38,8 @@ public final class OverviewChart {
           markup.emptyTag("line", "x1", x, "x2", x, "y1", 2, "y2", BOTTOM).close();
         });
     ZoomWindow window = ZoomWindow.of(timeline);
-    double left = axis.x(window.from());
-    double width = Math.max(ZOOM_FRAME_WIDTH_MIN, axis.x(window.to()) - left);
+    double left = axis.x(window.fromNanos());
+    double width = Math.max(ZOOM_FRAME_WIDTH_MIN, axis.x(window.toNanos()) - left);
     markup.emptyTag(
         "rect", "class", "view", "x", left, "y", 1, "width", width, "height", BOTTOM - 1);
     markup.close();

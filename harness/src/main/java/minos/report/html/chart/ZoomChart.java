@@ -92,7 +92,7 @@ public final class ZoomChart {
     this.timeline = timeline;
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
-    axis = TimeAxis.linear(window.from(), window.to());
+    axis = TimeAxis.linear(window.fromNanos(), window.toNanos());
     List<OperationSpan> spans = timeline.spansOf(window.keyToShow(timeline));
     operationsOnKey = spans.size();
     List<OperationSpan> nearbySpans = nearestSpans(spans, window);
@@ -207,17 +207,17 @@ public final class ZoomChart {
       for (NodeStates.StatePeriod period : timeline.nodes().get(i).periods()) {
         openGroup(
             "node " + period.state().name().toLowerCase(Locale.ROOT),
-            period.from(),
-            period.to(),
+            period.fromNanos(),
+            period.toNanos(),
             /* label= */ "");
         markup.textTag(
             "title",
             period.description()
                 + ", "
-                + formatSeconds(period.from())
+                + formatSeconds(period.fromNanos())
                 + " to "
-                + formatSeconds(period.to()));
-        drawBar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
+                + formatSeconds(period.toNanos()));
+        drawBar(period.fromNanos(), period.toNanos(), top + 1, NODE_HEIGHT - 3);
         markup.close();
       }
     }
@@ -227,9 +227,9 @@ public final class ZoomChart {
     int lane = lane(span);
     double top = lanesTop + lane * LANE_HEIGHT + 2;
     String cssClass = cssClass(span);
-    openGroup(cssClass, span.startTime(), span.waitedUntil(), ContradictionChart.label(span));
+    openGroup(cssClass, span.startTime(), span.waitEndNanos(), ContradictionChart.label(span));
     markup.textTag("title", ContradictionChart.tooltip(span));
-    drawBar(span.startTime(), span.waitedUntil(), top, LANE_HEIGHT - 5);
+    drawBar(span.startTime(), span.waitEndNanos(), top, LANE_HEIGHT - 5);
     drawLabel(span, lane, top + LANE_HEIGHT - 9.5);
     markup.close();
   }
@@ -248,8 +248,8 @@ public final class ZoomChart {
   }
 
   private void reserveBarSpace(OperationSpan span) {
-    if (isVisible(span.startTime(), span.waitedUntil())) {
-      labelSpace.reserve(lane(span), axis.x(span.startTime()), axis.x(span.waitedUntil()));
+    if (isVisible(span.startTime(), span.waitEndNanos())) {
+      labelSpace.reserve(lane(span), axis.x(span.startTime()), axis.x(span.waitEndNanos()));
     }
   }
 
@@ -305,20 +305,20 @@ public final class ZoomChart {
    * contradiction's operations.
    */
   private void drawLabel(OperationSpan span, int lane, double y) {
-    if (!isVisible(span.startTime(), span.waitedUntil())) {
+    if (!isVisible(span.startTime(), span.waitEndNanos())) {
       return;
     }
     String label = ContradictionChart.label(span);
     String innerLabel =
         BarLabel.ofOperation(
-            label, fittingCharacters(axis.x(span.startTime()), span.waitedUntil()));
+            label, fittingCharacters(axis.x(span.startTime()), span.waitEndNanos()));
     double left = axis.x(span.startTime());
     if (!innerLabel.isEmpty()) {
       markup.textTag("text", innerLabel, "x", left + LABEL_PADDING, "y", y);
     } else if (isInContradiction(span)) {
       String sideLabel = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
       double width = sideLabel.length() * CHARACTER_WIDTH;
-      double right = axis.x(span.waitedUntil()) + SIDE_LABEL_GAP;
+      double right = axis.x(span.waitEndNanos()) + SIDE_LABEL_GAP;
       boolean overflowsRight = right + width > ChartFrame.RIGHT;
       double x = overflowsRight ? left - SIDE_LABEL_GAP - width : right;
       if (labelSpace.tryReserve(lane, x, x + width)) {

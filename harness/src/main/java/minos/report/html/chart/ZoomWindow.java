@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of the run that {@link ZoomChart} shows first.
  *
- * @param from the start, in nanoseconds since the run began
- * @param to the end, on the same clock
+ * @param fromNanos the start, in nanoseconds since the run began
+ * @param toNanos the end, on the same clock
  */
-public record ZoomWindow(long from, long to) {
+public record ZoomWindow(long fromNanos, long toNanos) {
   private static final int FALLBACK_OP_COUNT = 24;
   private static final long WIDTH_MIN_NANOS = 1_000_000;
   private static final long MARGIN_MIN_NANOS = 20_000_000;
@@ -34,7 +34,7 @@ public record ZoomWindow(long from, long to) {
 
   /** Whether the window shows a failure; otherwise it is only a sample of the run. */
   public static boolean isAtFailure(Timeline timeline) {
-    return timeline.contradiction().isPresent() || timeline.failingSince().isPresent();
+    return timeline.contradiction().isPresent() || timeline.failingSinceNanos().isPresent();
   }
 
   /**
@@ -46,7 +46,7 @@ public record ZoomWindow(long from, long to) {
       Contradiction contradiction = timeline.contradiction().get();
       return around(contradiction.startNanos(), contradiction.endNanos(), timeline.endNanos());
     }
-    OptionalLong failureNanos = timeline.failingSince();
+    OptionalLong failureNanos = timeline.failingSinceNanos();
     if (failureNanos.isPresent()) {
       return around(
           failureNanos.getAsLong(),
@@ -116,6 +116,8 @@ public record ZoomWindow(long from, long to) {
   /** The time between an operation and this window, in nanoseconds; 0 if they overlap. */
   long distanceNanos(OperationSpan span) {
     long spanEnd = span.lastKnownTime();
-    return span.startTime() > to ? span.startTime() - to : Math.max(0, from - spanEnd);
+    return span.startTime() > toNanos
+        ? span.startTime() - toNanos
+        : Math.max(0, fromNanos - spanEnd);
   }
 }

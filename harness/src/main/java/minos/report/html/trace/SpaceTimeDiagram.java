@@ -146,8 +146,9 @@ final class SpaceTimeDiagram {
 
   private void drawStates(NodeStates node) {
     for (NodeStates.StatePeriod period : node.periods()) {
-      if (period.from() <= excerpt.period().to() && period.to() >= excerpt.period().from()) {
-        double top = timeAxis.y(period.from());
+      if (period.fromNanos() <= excerpt.period().toNanos()
+          && period.toNanos() >= excerpt.period().fromNanos()) {
+        double top = timeAxis.y(period.fromNanos());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
         markup.textTag("title", period.description());
         Svg.rect(
@@ -155,23 +156,23 @@ final class SpaceTimeDiagram {
             lanes.x(node.node()) - BAR_WIDTH / 2,
             top,
             BAR_WIDTH,
-            Math.max(2, timeAxis.y(period.to()) - top));
+            Math.max(2, timeAxis.y(period.toNanos()) - top));
         markup.close();
       }
     }
   }
 
   private void drawOmittedPeriod(Cut cut, double width) {
-    double top = timeAxis.y(cut.from()) + 14;
-    double bottom = timeAxis.y(cut.to()) - 10;
+    double top = timeAxis.y(cut.fromNanos()) + 14;
+    double bottom = timeAxis.y(cut.toNanos()) - 10;
     markup.open("g", "class", "gap");
     markup.emptyTag("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
     String label =
         "%s cut out, with %,d %s"
             .formatted(
-                Durations.readable(cut.to() - cut.from()),
-                cut.messages(),
-                cut.messages() == 1 ? "message" : "messages");
+                Durations.readable(cut.toNanos() - cut.fromNanos()),
+                cut.omittedMessageCount(),
+                cut.omittedMessageCount() == 1 ? "message" : "messages");
     markup.textTag("text", label, "x", LEFT_MARGIN, "y", (top + bottom) / 2 + 4).close();
   }
 
@@ -205,8 +206,8 @@ final class SpaceTimeDiagram {
       if (excerpt.shows(span.startTime())) {
         drawArrow(client, span.node(), timeAxis.y(span.startTime()));
       }
-      if (excerpt.shows(span.waitedUntil())) {
-        drawArrow(span.node(), client, timeAxis.y(span.waitedUntil()));
+      if (excerpt.shows(span.waitEndNanos())) {
+        drawArrow(span.node(), client, timeAxis.y(span.waitEndNanos()));
       }
       markup.close();
     }
@@ -261,7 +262,7 @@ final class SpaceTimeDiagram {
   private void drawOperation(OperationSpan span) {
     String client = TraceExcerpt.CLIENT_PREFIX + span.process();
     double top = timeAxis.y(span.startTime());
-    double bottom = timeAxis.y(span.waitedUntil());
+    double bottom = timeAxis.y(span.waitEndNanos());
     markup.open("g", "class", cssClass(span));
     markup.textTag("title", ContradictionChart.tooltip(span));
     double x = lanes.x(client);

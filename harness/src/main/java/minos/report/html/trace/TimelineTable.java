@@ -86,11 +86,11 @@ final class TimelineTable {
       String client = "process " + span.process() + ": ";
       String cssClass = focus.illegalIndices().contains(span.index()) ? "client refused" : "client";
       rows.add(new Row(span.startTime(), CLIENT_COLUMN, client + span.callText() + " …", cssClass));
-      boolean hasCompletion = span.waitedUntil() != Long.MAX_VALUE;
+      boolean hasCompletion = span.waitEndNanos() != Long.MAX_VALUE;
       if (hasCompletion) {
         String completion = client + span.callText() + " → " + span.resultText();
         String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
-        rows.add(new Row(span.waitedUntil(), CLIENT_COLUMN, completion + node, cssClass));
+        rows.add(new Row(span.waitEndNanos(), CLIENT_COLUMN, completion + node, cssClass));
       }
     }
   }

@@ -44,14 +44,14 @@ record TraceExcerpt(
    * The drawn time range.
    *
    * @param cuts periods that were left out
-   * @param from the start, in nanoseconds since the run began
-   * @param to the end
+   * @param fromNanos the start, in nanoseconds since the run began
+   * @param toNanos the end
    */
-  record Period(List<Cut> cuts, long from, long to) {
+  record Period(List<Cut> cuts, long fromNanos, long toNanos) {
     boolean shows(long nanos) {
-      return nanos >= from
-          && nanos <= to
-          && cuts.stream().noneMatch(cut -> nanos > cut.from() && nanos < cut.to());
+      return nanos >= fromNanos
+          && nanos <= toNanos
+          && cuts.stream().noneMatch(cut -> nanos > cut.fromNanos() && nanos < cut.toNanos());
     }
   }
 
@@ -86,17 +86,17 @@ record TraceExcerpt(
   /**
    * A period cut from the diagram.
    *
-   * @param from the last drawn moment before it
-   * @param to the first drawn moment after it
-   * @param messages the number of omitted messages
+   * @param fromNanos the last drawn moment before it
+   * @param toNanos the first drawn moment after it
+   * @param omittedMessageCount the number of omitted messages
    */
-  record Cut(long from, long to, int messages) {}
+  record Cut(long fromNanos, long toNanos, int omittedMessageCount) {}
 
   static TraceExcerpt of(RunTrace trace, TraceFocus focus) {
     List<OperationSpan> spans =
         OperationSpan.of(trace.fullHistory()).stream()
             .filter(span ->
-                span.startTime() <= focus.toNanos() && span.waitedUntil() >= focus.fromNanos())
+                span.startTime() <= focus.toNanos() && span.waitEndNanos() >= focus.fromNanos())
             .toList();
     List<OperationSpan> contradictionSpans =
         spans.stream().filter(focus::isInContradiction).toList();
@@ -134,7 +134,7 @@ record TraceExcerpt(
             .filter(span ->
                 focusOps.contains(span)
                     || isDrawn.test(span.startTime())
-                    || isDrawn.test(span.waitedUntil()))
+                    || isDrawn.test(span.waitEndNanos()))
             .toList();
     List<TracedNodeEvent> drawnNodeEvents =
         trace.nodeEvents().stream()
@@ -194,9 +194,9 @@ record TraceExcerpt(
     List<Long> anchorTimes = new ArrayList<>();
     for (OperationSpan span : focusOps) {
       anchorTimes.add(span.startTime());
-      boolean hasKnownOutcome = span.latestEffectTime() != Long.MAX_VALUE;
+      boolean hasKnownOutcome = span.latestEffectNanos() != Long.MAX_VALUE;
       if (hasKnownOutcome) {
-        anchorTimes.add(span.latestEffectTime());
+        anchorTimes.add(span.latestEffectNanos());
       }
     }
     long start = anchorTimes.stream().mapToLong(Long::longValue).min().orElse(focus.fromNanos());
@@ -299,8 +299,8 @@ record TraceExcerpt(
       if (from != null && to != null) {
         cuts.merge(
             from,
-            new Cut(from, to, /* messages= */ 1),
-            (cut, added) -> new Cut(from, to, cut.messages() + 1));
+            new Cut(from, to, /* omittedMessageCount= */ 1),
+            (cut, added) -> new Cut(from, to, cut.omittedMessageCount() + 1));
       }
     }
     return List.copyOf(cuts.values());

@@ -84,7 +84,8 @@ final class TraceLayout {
       return before.getValue();
     }
     boolean crossesCut =
-        cuts.stream().anyMatch(each -> each.from() < nanos && each.to() > before.getKey());
+        cuts.stream()
+            .anyMatch(each -> each.fromNanos() < nanos && each.toNanos() > before.getKey());
     double elapsedMillis = (nanos - before.getKey()) / 1e6;
     double spacing = Math.clamp(elapsedMillis * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
     return before.getValue() + (crossesCut ? CUT_HEIGHT : spacing);
@@ -134,7 +135,7 @@ final class TraceLayout {
   /** Returns a mark for each time at which the diagram draws something. */
   static List<Mark> marks(TraceExcerpt excerpt, TraceLanes lanes, List<FaultPeriod> faults) {
     List<Mark> marks = new ArrayList<>();
-    marks.add(new Mark(excerpt.period().from(), NO_COLUMN));
+    marks.add(new Mark(excerpt.period().fromNanos(), NO_COLUMN));
     for (Message message : excerpt.messages()) {
       int column = lanes.labelColumn(message.sent().from(), message.sent().to());
       marks.add(new Mark(message.sent().nanos(), NO_COLUMN));
@@ -149,8 +150,8 @@ final class TraceLayout {
             new Mark(
                 span.startTime(), lanes.columnLeftOf(TraceExcerpt.CLIENT_PREFIX + span.process())));
       }
-      if (excerpt.shows(span.waitedUntil())) {
-        marks.add(new Mark(span.waitedUntil(), NO_COLUMN));
+      if (excerpt.shows(span.waitEndNanos())) {
+        marks.add(new Mark(span.waitEndNanos(), NO_COLUMN));
       }
     }
     excerpt

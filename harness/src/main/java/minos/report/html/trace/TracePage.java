@@ -85,7 +85,8 @@ public final class TracePage {
     List<String> activeFaults =
         trace.faults().stream()
             .map(fault -> FaultPeriod.of(fault, trace.endNanos()))
-            .filter(fault -> fault.overlaps(excerpt.period().from(), excerpt.period().to()))
+            .filter(
+                fault -> fault.overlaps(excerpt.period().fromNanos(), excerpt.period().toNanos()))
             .map(Timeline::labelWithTimes)
             .toList();
     if (!activeFaults.isEmpty()) {
@@ -105,8 +106,8 @@ public final class TracePage {
     return "%,d messages between %s and %s"
             .formatted(
                 excerpt.messages().size(),
-                formatSeconds(excerpt.period().from()),
-                formatSeconds(excerpt.period().to()))
+                formatSeconds(excerpt.period().fromNanos()),
+                formatSeconds(excerpt.period().toNanos()))
         + (focus.contradiction().isEmpty() ? "" : ", the nearest to the contradiction")
         + (hiddenNodes == 0 ? "" : "; %d nodes are not shown".formatted(hiddenNodes))
         + ". Bars: operations of clients"

@@ -93,7 +93,7 @@ public class TracePageTest {
     assertEquals(List.of(4), part.clients());
     assertTrue(part.shows(15_000 * MILLI), "the contradiction");
     assertTrue(
-        part.period().from() > 14_900 * MILLI && part.period().to() < 15_100 * MILLI,
+        part.period().fromNanos() > 14_900 * MILLI && part.period().toNanos() < 15_100 * MILLI,
         part::toString);
     Matcher size =
         Pattern.compile("class=\"diagram\" viewBox=\"0 0 (\\d+) (\\d+)\"").matcher(page(timeline));

@@ -125,10 +125,10 @@ final class ClusterStart {
         servers.node(node).mayEnd(/* mayExit= */ true);
       }
     }
-    if (store.hasRoles()) {
+    if (store.hasNamedRoles()) {
       progress.at("starting " + roleNames(nodes), /* progress= */ "");
     }
-    servers.start(nodes, store.hasRoles() ? StartProgress.NONE : progress);
+    servers.start(nodes, store.hasNamedRoles() ? StartProgress.NONE : progress);
   }
 
   private void await(List<String> nodes, Predicate<String> isDone) throws ClusterFailed {
@@ -140,7 +140,7 @@ final class ClusterStart {
         Collections.max(
             nodes.stream().map(node -> store.roleOf(node).server().startTimeout()).toList());
     String activity =
-        store.hasRoles() ? "waiting for " + roleNames(nodes) : "waiting until the nodes serve";
+        store.hasNamedRoles() ? "waiting for " + roleNames(nodes) : "waiting until the nodes serve";
     Optional<String> timeoutMessage =
         readiness.await(
             activity,
@@ -154,7 +154,7 @@ final class ClusterStart {
               return pendingNodes.isEmpty();
             });
     if (timeoutMessage.isPresent()) {
-      throw servers.notReady(
+      throw servers.notReadyError(
           pendingNodes.getFirst(),
           probe.whyNotStarted(pendingNodes.getFirst()) + ", " + timeoutMessage.get());
     }
@@ -212,7 +212,7 @@ final class ClusterStart {
       Map<String, String> clusterValues = probe.placeholders().valuesForServer(node).asStrings();
       clusterValues
           .keySet()
-          .removeAll(Placeholders.values(probe.placeholders().internal(node)).keySet());
+          .removeAll(Placeholders.values(probe.placeholders().asSeenByPeers(node)).keySet());
       ServerShell.FinishedCommand finished =
           shell.run(script.getFirst().fillPartially(clusterValues), node);
       return finished.succeeded() ? "" : finished.toString();

@@ -103,7 +103,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
     this.probe = new ServerProbe(placeholders, servers, sender);
     this.shell =
-        new ServerShell(servers::host, placeholders.internal(), placeholders.external(), sender);
+        new ServerShell(
+            servers::host, placeholders.asSeenByPeers(), placeholders.asSeenFromMinos(), sender);
     this.faultInjector = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::isServing, prepared.upgrade());
     this.members =
@@ -169,7 +170,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   /** The first role that must have a leader before the run begins, and has none yet. */
   private Optional<RoleDescription> leaderlessRole() {
     boolean waitsForLeader =
-        store.hasRoles()
+        store.hasNamedRoles()
             || !store.setup().isEmpty()
             || StoreWorld.of(setup.deployment().world()).waitsForLeader();
     return store.faultTargetRoles().stream()
@@ -236,7 +237,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   /** Wraps a client so that {@code state} requests bypass it and go directly to the server. */
   private Client withStateQuery(Client client, int process) {
-    if (store.clients().state().isEmpty()) {
+    if (store.clients().stateRequest().isEmpty()) {
       return client;
     }
     Client stateClient =
@@ -325,7 +326,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       boolean isLocalProcess = servers.host(node).isEmpty() && store.attachment().isEmpty();
       if (!files.globsByKind().isEmpty() && isLocalProcess) {
         maintenanceWatch.watchFiles(
-            placeholders.internal(node), files.kindMatcher(placeholders.internal(node)));
+            placeholders.asSeenByPeers(node), files.kindMatcher(placeholders.asSeenByPeers(node)));
       }
     }
   }

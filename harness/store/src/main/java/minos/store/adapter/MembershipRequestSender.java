@@ -140,7 +140,8 @@ final class MembershipRequestSender {
     Set<String> refusals = new LinkedHashSet<>();
     for (String node : List.copyOf(serverOrder)) {
       Map<String, String> values =
-          Placeholders.clientValues(placeholders.external(node), request.request().destination());
+          Placeholders.clientValues(
+              placeholders.asSeenFromMinos(node), request.request().destination());
       values.putAll(extraValues);
       RequestResult result = sender.sendOnce(request.request(), values, TIMEOUT);
       if (request.isOk(result) && result instanceof RequestResult.Answer answer) {

@@ -66,7 +66,7 @@ final class RunningVersions implements NodeVersions {
   @Override
   public void choose(String node, String version) throws FaultNotInjected {
     StoreVersion chosen = store.roleOf(node).versions().named(version);
-    upgrader.prepare(node, chosen);
+    upgrader.prepareVersion(node, chosen);
     chosenVersionByNode.put(node, chosen);
   }
 

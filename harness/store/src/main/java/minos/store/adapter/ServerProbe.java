@@ -84,7 +84,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     boolean isHelperWithoutOwnPorts = isHelper(node) && role(node).yaml().node("ports").isEmpty();
     return isHelperWithoutOwnPorts
         ? List.of()
-        : servers.closedPorts(placeholders.internal(node), placeholders.external(node));
+        : servers.closedPorts(placeholders.asSeenByPeers(node), placeholders.asSeenFromMinos(node));
   }
 
   private boolean passesHealthCheck(String node) {
@@ -108,7 +108,9 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     if (!closed.isEmpty() && role.startup().attached().isPresent()) {
       return "%s: %s accepts no connection at port %s; start it, or correct its address"
           .formatted(
-              role.sourceLine("attach"), placeholders.internal(node).address(), closed.getFirst());
+              role.sourceLine("attach"),
+              placeholders.asSeenByPeers(node).address(),
+              closed.getFirst());
     }
     if (closed.isEmpty()) {
       return role.requests()
@@ -119,7 +121,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
                   .formatted(role.serverSourceLine(node), node));
     }
     Optional<Host> host = servers.host(node);
-    return host.isPresent() && listensOnLoopback(host.get(), placeholders.internal(node))
+    return host.isPresent() && listensOnLoopback(host.get(), placeholders.asSeenByPeers(node))
         ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(role.serverSourceLine(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
@@ -160,10 +162,10 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> host = servers.host(node);
-    boolean isPartitioned = host.isPresent() && servers.isPartitionedFromClients(node);
+    boolean isPartitioned = host.isPresent() && servers.keepsClientsFrom(node);
     RequestResult result =
         isPartitioned && leaderQuery.request() instanceof RequestTemplate.Http request
-            ? sendFrom(host.get(), request, placeholders.internal(node))
+            ? sendFrom(host.get(), request, placeholders.asSeenByPeers(node))
             : send(leaderQuery, node, startTimeout(leaderQuery));
     return leaderQuery.leaderTerm(result);
   }

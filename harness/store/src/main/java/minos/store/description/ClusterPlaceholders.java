@@ -12,16 +12,18 @@ import minos.store.request.TextTemplate;
 /**
  * The values of placeholders such as {@code {address}} in a running cluster.
  *
- * @param internal all servers, as seen by their peers
- * @param external all servers, as seen from this machine
+ * @param asSeenByPeers all servers, as seen by their peers
+ * @param asSeenFromMinos all servers, as seen from this machine
  */
 public record ClusterPlaceholders(
-    StoreDescription store, List<ServerLocation> internal, List<ServerLocation> external) {
+    StoreDescription store,
+    List<ServerLocation> asSeenByPeers,
+    List<ServerLocation> asSeenFromMinos) {
 
   /** Returns the values for a server's command and files. */
   public PlaceholderValues valuesForServer(String node) {
-    ServerLocation server = internal(node);
-    PlaceholderValues values = ofCluster(node);
+    ServerLocation server = asSeenByPeers(node);
+    PlaceholderValues values = clusterValuesFor(node);
     values.scalars().putAll(Placeholders.values(server));
     server
         .ports()
@@ -42,8 +44,8 @@ public record ClusterPlaceholders(
    * @param templates the templates to fill; the ports that they use determine {@code {address}}
    */
   public PlaceholderValues valuesForClient(String node, Collection<TextTemplate> templates) {
-    ServerLocation server = external(node);
-    PlaceholderValues values = ofCluster(node);
+    ServerLocation server = asSeenFromMinos(node);
+    PlaceholderValues values = clusterValuesFor(node);
     values.scalars().putAll(Placeholders.clientValues(server, templates));
     List<String> nodes =
         store.roleOf(node).nodeRole().servesClients()
@@ -52,7 +54,7 @@ public record ClusterPlaceholders(
     for (String portName : server.ports().keySet()) {
       List<String> addresses =
           nodes.stream()
-              .map(this::external)
+              .map(this::asSeenFromMinos)
               .filter(each -> each.ports().containsKey(portName))
               .map(each -> each.addressFor(List.of(portName)) + ":" + each.ports().get(portName))
               .toList();
@@ -62,7 +64,7 @@ public record ClusterPlaceholders(
   }
 
   /** Returns the values that describe the cluster as this node sees it, such as its peers. */
-  public PlaceholderValues ofCluster(String node) {
+  public PlaceholderValues clusterValuesFor(String node) {
     Map<String, String> scalars = new HashMap<>();
     Map<String, List<String>> lists = new HashMap<>();
     List<String> initialMembers = initialMembers(node);
@@ -76,14 +78,14 @@ public record ClusterPlaceholders(
             .map(this::memberName)
             .toList());
     // References to a node, such as {n1.address}.
-    for (ServerLocation each : internal) {
+    for (ServerLocation each : asSeenByPeers) {
       scalars.put(each.node() + ".address", each.address());
       each.ports()
           .forEach((portName, number) -> scalars.put(each.node() + "." + portName, "" + number));
     }
     // References to a role, such as {db.members}. A scalar, such as {db.address}, refers to the
     // role's first node.
-    List<RoleDescription> namedRoles = store.hasRoles() ? store.roles() : List.of();
+    List<RoleDescription> namedRoles = store.hasNamedRoles() ? store.roles() : List.of();
     for (RoleDescription role : namedRoles) {
       String prefix = role.name() + ".";
       lists.put(
@@ -96,7 +98,7 @@ public record ClusterPlaceholders(
                   relayAddresses(role.nodes(), port.name())));
       role.nodes().stream()
           .findFirst()
-          .map(this::internal)
+          .map(this::asSeenByPeers)
           .ifPresent(first -> {
             scalars.put(prefix + "address", first.address());
             scalars.put(prefix + Placeholders.IP, first.ip());
@@ -107,26 +109,26 @@ public record ClusterPlaceholders(
           });
     }
     // The server's own ports take precedence over cluster values of the same name.
-    scalars.keySet().removeAll(internal(node).ports().keySet());
+    scalars.keySet().removeAll(asSeenByPeers(node).ports().keySet());
     return new PlaceholderValues(scalars, lists);
   }
 
   /** The name that other servers use for a server. */
   public String memberName(String node) {
-    return store.roleOf(node).server().memberName(internal(node));
+    return store.roleOf(node).server().memberName(asSeenByPeers(node));
   }
 
-  public ServerLocation internal(String node) {
-    return find(internal, node);
+  public ServerLocation asSeenByPeers(String node) {
+    return find(asSeenByPeers, node);
   }
 
-  public ServerLocation external(String node) {
-    return find(external, node);
+  public ServerLocation asSeenFromMinos(String node) {
+    return find(asSeenFromMinos, node);
   }
 
   /** The servers that clients talk to. */
   public List<ServerLocation> clientFacingServers() {
-    return store.nodeRoles().clientNodes().stream().map(this::external).toList();
+    return store.nodeRoles().clientNodes().stream().map(this::asSeenFromMinos).toList();
   }
 
   /**
@@ -145,7 +147,7 @@ public record ClusterPlaceholders(
   /** The {@code host:port} at which peers reach each node, through Minos' relay if there is one. */
   private List<String> relayAddresses(List<String> nodes, String portName) {
     return nodes.stream()
-        .map(this::internal)
+        .map(this::asSeenByPeers)
         .map(server -> server.address() + ":" + server.relayPorts().get(portName))
         .toList();
   }

@@ -18,14 +18,14 @@ import minos.yaml.YamlFields;
  *
  * @param isolation the isolation level
  * @param queueChecks checks of the workload {@code queue}; empty for a linearizable FIFO queue
- * @param staleReads {@code stale} or {@code sequential}; empty if reads are linearizable
+ * @param weakReadGuarantee {@code stale} or {@code sequential}; empty if reads are linearizable
  * @param faults the fault families that the store tolerates
  * @param survivesEmptyDisk whether a node may rejoin under its old name without any of its files
  */
 public record Promises(
     Isolation isolation,
     Optional<String> queueChecks,
-    Optional<String> staleReads,
+    Optional<String> weakReadGuarantee,
     List<String> faults,
     boolean survivesEmptyDisk) {
   public static final String KEY = "promises";
@@ -60,7 +60,7 @@ public record Promises(
       return new Promises(
           Isolation.STRICT_SERIALIZABLE,
           /* queueChecks= */ Optional.empty(),
-          /* staleReads= */ Optional.empty(),
+          /* weakReadGuarantee= */ Optional.empty(),
           defaultFamilies,
           /* survivesEmptyDisk= */ false);
     }
@@ -69,7 +69,7 @@ public record Promises(
     return new Promises(
         isolation(section),
         queueChecks(section),
-        staleReads(section),
+        weakReadGuarantee(section),
         faults(section, defaultFamilies),
         section.flag(EMPTY_DISK));
   }
@@ -90,7 +90,7 @@ public record Promises(
         .map(QUEUE_CHECKS::get);
   }
 
-  private static Optional<String> staleReads(YamlFields section) {
+  private static Optional<String> weakReadGuarantee(YamlFields section) {
     List<String> allowed = WorkloadSettings.READ_PROMISES;
     String linearizable = allowed.getFirst();
     return section

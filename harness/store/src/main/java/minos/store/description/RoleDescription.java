@@ -20,14 +20,14 @@ import minos.yaml.YamlFields;
  *
  * @param yaml the role's keys in the file, for messages
  * @param versions how to start the servers of each version
- * @param services the compose service of each node; empty without a compose file
+ * @param composeServices the compose service of each node; empty without a compose file
  */
 public record RoleDescription(
     NodeRole nodeRole,
     YamlFields yaml,
     Startup startup,
     StoreVersions versions,
-    List<ComposeService> services,
+    List<ComposeService> composeServices,
     Requests requests) {
 
   /**
@@ -87,9 +87,9 @@ public record RoleDescription(
 
   /** The service of the compose file that a node runs; empty if there is none. */
   public Optional<ComposeService> service(String node) {
-    return services.isEmpty()
+    return composeServices.isEmpty()
         ? Optional.empty()
-        : Optional.of(services.get(numberInRole(node) - 1));
+        : Optional.of(composeServices.get(numberInRole(node) - 1));
   }
 
   /** The image of a node; empty if it runs only as a process. */
@@ -98,7 +98,8 @@ public record RoleDescription(
   }
 
   public boolean hasImage() {
-    return !services.isEmpty() || versions.initialVersionOf(/* number= */ 1).image().isPresent();
+    return !composeServices.isEmpty()
+        || versions.initialVersionOf(/* number= */ 1).image().isPresent();
   }
 
   public boolean hasCommand() {
@@ -126,7 +127,7 @@ public record RoleDescription(
   boolean hasPeers() {
     return startup.attached().isPresent()
         || server().hasPeers()
-        || services.size() > 1
+        || composeServices.size() > 1
         || requests.readyCheck().stream()
             .anyMatch(call -> call.request().hasPlaceholder(Placeholders.MEMBERS));
   }
@@ -137,13 +138,13 @@ public record RoleDescription(
         yaml,
         startup,
         versions,
-        services,
+        composeServices,
         requests);
   }
 
   RoleDescription withImage(StoreImage image) {
     return new RoleDescription(
-        nodeRole, yaml, startup, versions.withImage(image), services, requests);
+        nodeRole, yaml, startup, versions.withImage(image), composeServices, requests);
   }
 
   /**

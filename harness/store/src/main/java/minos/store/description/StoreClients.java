@@ -21,7 +21,7 @@ import minos.store.request.StoreOperations;
  * @param program the client program, if there is one
  * @param driver the built-in client for the store's protocol, if the file names one
  * @param customWorkloads the workloads that the description defines
- * @param state the request that asks a node for its own state; works with any kind of client
+ * @param stateRequest the request that asks a node for its own state; works with any kind of client
  */
 public record StoreClients(
     Map<String, RequestDescription> requests,
@@ -29,9 +29,9 @@ public record StoreClients(
     Optional<BuiltInClientDescription> driver,
     ConnectionSettings connection,
     List<Workload> customWorkloads,
-    Optional<RequestDescription> state) {
+    Optional<RequestDescription> stateRequest) {
   public StateRequest stateRequestKind() {
-    return state
+    return stateRequest
         .map(description ->
             description.request().sendsArgument("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
         .orElse(StateRequest.NONE);
@@ -66,7 +66,7 @@ public record StoreClients(
   public RequestDescription requestFor(Op op) {
     RequestDescription request =
         op.f().equals(Client.STATE)
-            ? state.orElse(null)
+            ? stateRequest.orElse(null)
             : requests.get(StoreOperations.operationName(op));
     if (request == null) {
       throw new IllegalArgumentException(

@@ -71,7 +71,7 @@ public record StoreDescription(
   }
 
   /** Whether the description names its roles, instead of having a single unnamed one. */
-  public boolean hasRoles() {
+  public boolean hasNamedRoles() {
     return !roles.getFirst().name().isEmpty();
   }
 
@@ -103,7 +103,7 @@ public record StoreDescription(
    * unchanged.
    */
   public StoreDescription withNodes(List<String> nodes) {
-    return hasRoles() ? this : withRoles(List.of(roles.getFirst().withNodes(nodes)));
+    return hasNamedRoles() ? this : withRoles(List.of(roles.getFirst().withNodes(nodes)));
   }
 
   public RoleDescription role(String name) {
@@ -111,7 +111,7 @@ public record StoreDescription(
   }
 
   public RoleDescription roleOf(String node) {
-    return hasRoles() ? role(nodeRoles().roleOf(node).name()) : roles.getFirst();
+    return hasNamedRoles() ? role(nodeRoles().roleOf(node).name()) : roles.getFirst();
   }
 
   /** The role whose leader a run tracks; see {@link Roles#mainRole}. */
@@ -121,7 +121,9 @@ public record StoreDescription(
 
   /** The roles that faults hit. */
   public List<RoleDescription> faultTargetRoles() {
-    return roles.stream().filter(role -> !hasRoles() || role.nodeRole().isFaultTarget()).toList();
+    return roles.stream()
+        .filter(role -> !hasNamedRoles() || role.nodeRole().isFaultTarget())
+        .toList();
   }
 
   /** The nodes of a role, and then its spares, which start only when a fault adds them. */
@@ -136,7 +138,7 @@ public record StoreDescription(
 
   /** Whether the servers are configured to form a cluster. */
   public boolean hasPeers() {
-    if (hasRoles()) {
+    if (hasNamedRoles()) {
       return nodeRoles().nodeCount() > 1;
     }
     return mainRole().hasPeers()

@@ -97,7 +97,7 @@ final class EtcdClient implements Client {
                 /* value= */ null,
                 new TreeMap<>(Map.of("node", node, "error", String.valueOf(e.getMessage()))));
         yield e instanceof UnreadableAnswerException
-            ? UnreadableAnswerException.mark(failure)
+            ? UnreadableAnswerException.markUnreadable(failure)
             : failure;
       }
     };

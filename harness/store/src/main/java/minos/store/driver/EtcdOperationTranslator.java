@@ -182,7 +182,7 @@ record EtcdOperationTranslator(
   }
 
   Completion unreadableOutcome(String why, String node) {
-    return UnreadableAnswerException.mark(ambiguousOutcome(why, node));
+    return UnreadableAnswerException.markUnreadable(ambiguousOutcome(why, node));
   }
 
   /** Returns the outcome of an operation whose request was never sent. */

@@ -376,7 +376,7 @@ final class RedisConnection implements StoreConnection {
   }
 
   @Override
-  public void removeAll() throws IOException, DefiniteFailureException {
+  public void removeAllWithRunPrefix() throws IOException, DefiniteFailureException {
     String cursor = "0";
     do {
       List<@Nullable Object> page =

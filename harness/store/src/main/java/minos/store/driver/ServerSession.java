@@ -96,7 +96,7 @@ final class ServerSession {
     String error = message.lines().findFirst().orElse("");
     Completion completion = StoreOperations.errorCompletion(type, op, error, server.node());
     return cause instanceof UnreadableAnswerException
-        ? UnreadableAnswerException.mark(completion)
+        ? UnreadableAnswerException.markUnreadable(completion)
         : completion;
   }
 

@@ -72,7 +72,7 @@ final class SqlConnection implements StoreConnection {
     Connection connection = DriverManager.getConnection(server.address(), login);
     try {
       setReplyTimeout(connection, settings.timeout());
-      tables.create(connection, server.node());
+      tables.createOnceOn(connection, server.node());
       setIsolation(connection, settings.isolation());
       connection.setAutoCommit(false);
       return new SqlConnection(connection, tables, timeoutSeconds);
@@ -142,7 +142,7 @@ final class SqlConnection implements StoreConnection {
         throw e; // the outcome is unknown
       }
       // A conflict is due to the data; after any other error, another server may succeed.
-      throw isRollbackConfirmed && impliesRollback(e)
+      throw isRollbackConfirmed && isConflict(e)
           ? DefiniteFailureException.dueToState(describe(e))
           : DefiniteFailureException.refusedByServer(describe(e));
     } catch (DefiniteFailureException e) {
@@ -152,7 +152,7 @@ final class SqlConnection implements StoreConnection {
     try {
       connection.commit();
     } catch (SQLException e) {
-      if (impliesRollback(e)) {
+      if (isConflict(e)) {
         boolean isConnectionAlive = tryRollBack();
         throw isConnectionAlive
             ? DefiniteFailureException.dueToState(describe(e))
@@ -171,7 +171,7 @@ final class SqlConnection implements StoreConnection {
   }
 
   /** Whether the error is a conflict, such as a serialization failure or a violated constraint. */
-  static boolean impliesRollback(SQLException e) {
+  static boolean isConflict(SQLException e) {
     String state = String.valueOf(e.getSQLState());
     return !state.equals(COMPLETION_UNKNOWN_STATE)
         && (state.startsWith(ROLLBACK_STATE_CLASS) || state.startsWith(CONSTRAINT_STATE_CLASS));
@@ -201,7 +201,7 @@ final class SqlConnection implements StoreConnection {
   }
 
   @Override
-  public void removeAll() throws SQLException {
+  public void removeAllWithRunPrefix() throws SQLException {
     tables.drop(connection);
     connection.commit();
   }

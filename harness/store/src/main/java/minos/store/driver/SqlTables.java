@@ -64,7 +64,7 @@ final class SqlTables {
    * Creates the tables; one client at a time, because concurrent statements for the same table fail
    * in some databases.
    */
-  synchronized void create(Connection connection, String server) throws SQLException {
+  synchronized void createOnceOn(Connection connection, String server) throws SQLException {
     if (attemptedServers.contains(server)) {
       return;
     }

@@ -30,7 +30,7 @@ public interface StoreConnection extends AutoCloseable {
   @Nullable Object perform(Op op) throws Exception;
 
   /** Removes all keys or tables that start with the run's prefix. The prefix must not be empty. */
-  default void removeAll() throws Exception {
+  default void removeAllWithRunPrefix() throws Exception {
     throw new UnsupportedOperationException("this client cannot list its keys");
   }
 

@@ -33,7 +33,7 @@ public record StoreDriver(
         process -> new BlockingClient(settings.servers(), opener, process, time),
         server -> {
           try (StoreConnection connection = opener.open(server)) {
-            connection.removeAll();
+            connection.removeAllWithRunPrefix();
           }
         },
         /* onClose= */ () -> {});
@@ -49,7 +49,7 @@ public record StoreDriver(
    *
    * @return the last error if no server succeeded
    */
-  public Optional<String> removeAll() {
+  public Optional<String> removeRunData() {
     List<String> errors = new ArrayList<>();
     for (DriverSettings.Server server : servers) {
       try {

@@ -27,13 +27,13 @@ public final class GrpcClient implements AutoCloseable {
   /**
    * A gRPC call to send.
    *
-   * @param resolveMethod the method's definition; empty to look it up by server reflection
+   * @param methodDefinition the method's definition; empty to look it up by server reflection
    * @param mayChangeState if true, even a streaming call waits for the final status
    */
   public record Call(
       String server,
       String method,
-      Optional<GrpcMethod> resolveMethod,
+      Optional<GrpcMethod> methodDefinition,
       Map<String, String> headers,
       String body,
       boolean mayChangeState) {}
@@ -107,7 +107,7 @@ public final class GrpcClient implements AutoCloseable {
 
   private GrpcMethod resolveMethod(Call call, GrpcConnection connection, Duration timeout)
       throws IOException {
-    GrpcMethod method = call.resolveMethod().orElse(reflectedMethods.get(call.method()));
+    GrpcMethod method = call.methodDefinition().orElse(reflectedMethods.get(call.method()));
     if (method == null) {
       method = new ServerReflection(connection, call.headers(), timeout).fetchMethod(call.method());
       reflectedMethods.put(call.method(), method);

@@ -40,7 +40,7 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
     String name = root.requiredString(COMPOSE, /* example= */ "docker-compose.yml");
     ComposeFile file;
     try {
-      file = ComposeFile.read(context.file(name), context.variables().environment());
+      file = ComposeFile.read(context.resolveFile(name), context.variables().environment());
     } catch (IOException e) {
       throw root.error(COMPOSE, "is '" + name + "', which cannot be read");
     }

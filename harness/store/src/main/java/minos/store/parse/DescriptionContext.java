@@ -18,7 +18,7 @@ record DescriptionContext(
    * Resolves a file name from the description; the result is relative if it is under the working
    * directory.
    */
-  Path file(String name) {
+  Path resolveFile(String name) {
     Path file = folder.resolve(name);
     Path workingFolder = Path.of("").toAbsolutePath();
     return file.startsWith(workingFolder) ? workingFolder.relativize(file) : file;

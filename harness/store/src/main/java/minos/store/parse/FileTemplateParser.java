@@ -50,13 +50,13 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
     String source = section.requiredString(target, /* example= */ "store.conf.in");
     boolean isMultiline = source.contains("\n");
     boolean isSingleWord = source.matches("[\\w./@~-]+");
-    boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.file(source)));
+    boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.resolveFile(source)));
     if (!namesFile) {
       // A multiline YAML block begins on the line after its key.
       int firstLine = section.line(target) + (isMultiline ? 1 : 0);
       return fillAndValidate(section.file(), firstLine, source + "\n");
     }
-    Path file = context.file(source);
+    Path file = context.resolveFile(source);
     try {
       if (Files.size(file) > BYTES_MAX) {
         throw section.error(target, "is made from '" + source + "', which has more than 1 MB");

@@ -114,7 +114,7 @@ public final class StoreDescriptionParser {
 
   private static boolean changesRoleCounts(
       StoreDescription store, Map<String, Integer> countsByRole) {
-    if (!store.hasRoles()) {
+    if (!store.hasNamedRoles()) {
       // A plain count, as in --nodes 5, has the role "". It does not change the description.
       return countsByRole.keySet().stream().anyMatch(role -> !role.isEmpty());
     }
@@ -130,7 +130,7 @@ public final class StoreDescriptionParser {
 
   private StoreDescription description(String text) {
     List<ComposeService> services =
-        roles.stream().flatMap(role -> role.services().stream()).toList();
+        roles.stream().flatMap(role -> role.composeServices().stream()).toList();
     List<FileTemplate> templates =
         roles.stream()
             .flatMap(role -> role.versions().all().stream())
@@ -161,7 +161,7 @@ public final class StoreDescriptionParser {
                 ServerLogFormatParser.parseLogLineRules(root),
                 clients.connection().timeout(),
                 clients.stateRequestKind(),
-                promises.staleReads(),
+                promises.weakReadGuarantee(),
                 promises.survivesEmptyDisk()),
             ServerDescriptionParser.parseDuration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.unusedParts(services),

@@ -97,7 +97,7 @@ public record RequestDescription(
           StoreOperations.errorCompletion(Op.Type.FAIL, op, why, node);
       case RequestResult.NoAnswer(String why) -> ambiguousOutcome(op, why, node);
       case RequestResult.TooLarge(String why) ->
-          UnreadableAnswerException.mark(ambiguousOutcome(op, why, node));
+          UnreadableAnswerException.markUnreadable(ambiguousOutcome(op, why, node));
       case RequestResult.Answer answer -> interpret(op, answer, node);
     };
   }
@@ -120,7 +120,7 @@ public record RequestDescription(
     try {
       return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      return UnreadableAnswerException.mark(
+      return UnreadableAnswerException.markUnreadable(
           ambiguousOutcome(op, answer + ", " + missingValueAdvice(), node));
     }
   }
@@ -135,7 +135,7 @@ public record RequestDescription(
   }
 
   /** Whether an absent key is indistinguishable from a failure. */
-  public boolean failsIfAbsent() {
+  public boolean absenceLooksLikeFailure() {
     return absent.stream().anyMatch(fail::contains);
   }
 

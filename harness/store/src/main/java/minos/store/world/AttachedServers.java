@@ -84,12 +84,12 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
   }
 
   @Override
-  public Optional<MachineLoad> load() {
+  public Optional<MachineLoad> machineLoad() {
     return MachineLoad.local();
   }
 
   @Override
-  public ClusterFailed notReady(String node, String why) {
+  public ClusterFailed notReadyError(String node, String why) {
     return new ClusterFailed(why);
   }
 

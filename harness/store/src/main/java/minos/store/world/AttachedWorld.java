@@ -52,7 +52,8 @@ public final class AttachedWorld implements StoreWorld {
     List<ServerLocation> locations = locations(store, setup);
     return new PreparedServers(
         new AttachedServers(locations),
-        new ClusterPlaceholders(store, /* internal= */ locations, /* external= */ locations),
+        new ClusterPlaceholders(
+            store, /* asSeenByPeers= */ locations, /* asSeenFromMinos= */ locations),
         Upgrade.NONE);
   }
 

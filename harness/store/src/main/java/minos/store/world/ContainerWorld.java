@@ -100,7 +100,7 @@ public final class ContainerWorld implements StoreWorld {
   @Override
   public boolean canRunInParallel(StoreDescription store) {
     return store.roles().stream()
-        .flatMap(role -> role.services().stream())
+        .flatMap(role -> role.composeServices().stream())
         .allMatch(service -> service.network().address().isEmpty());
   }
 
@@ -140,7 +140,7 @@ public final class ContainerWorld implements StoreWorld {
     VersionImages images = VersionImages.ensure(store, setup, engine);
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
-      boolean reliesOnImageCommand = !role.hasCommand() && role.services().isEmpty();
+      boolean reliesOnImageCommand = !role.hasCommand() && role.composeServices().isEmpty();
       if (reliesOnImageCommand
           && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
         throw new ClusterFailed(

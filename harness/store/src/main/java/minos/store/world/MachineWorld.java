@@ -105,13 +105,14 @@ public final class MachineWorld implements StoreWorld {
                 .formatted(
                     store.roleOf(server.node()).sourceLine("attach"),
                     server.address(),
-                    machines.destination(server.node())));
+                    machines.sshDestination(server.node())));
       }
     }
     machines.attachProcesses(servers);
     return new PreparedServers(
         machines,
-        new ClusterPlaceholders(store, /* internal= */ servers, /* external= */ servers),
+        new ClusterPlaceholders(
+            store, /* asSeenByPeers= */ servers, /* asSeenFromMinos= */ servers),
         Upgrade.NONE);
   }
 
@@ -143,9 +144,9 @@ public final class MachineWorld implements StoreWorld {
                 serverLaunch(version.server(), placeholders, node),
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
-      machines.requireFreePorts(node, placeholders.internal(node).ports().values());
-      configureVersion.prepare(node, store.roleOf(node).initialVersion(node));
-      powerSwitch(placeholders, node, machines.destination(node))
+      machines.requireFreePorts(node, placeholders.asSeenByPeers(node).ports().values());
+      configureVersion.prepareVersion(node, store.roleOf(node).initialVersion(node));
+      powerSwitch(placeholders, node, machines.sshDestination(node))
           .ifPresent(power -> machines.configure(node, power));
     }
     return new PreparedServers(machines, placeholders, configureVersion);
@@ -177,7 +178,7 @@ public final class MachineWorld implements StoreWorld {
       ServerDescription server, ClusterPlaceholders placeholders, String node)
       throws FaultNotInjected {
     PlaceholderValues values = placeholders.valuesForServer(node);
-    ServerLocation location = placeholders.internal(node);
+    ServerLocation location = placeholders.asSeenByPeers(node);
     List<ServerFile> files = new ArrayList<>();
     for (FileTemplate template : server.files().templates()) {
       ServerFile file = template.file(location.dataFolder(), values);
@@ -208,7 +209,7 @@ public final class MachineWorld implements StoreWorld {
             "id",
             node,
             "address",
-            placeholders.internal(node).address());
+            placeholders.asSeenByPeers(node).address());
     Function<TextTemplate, LocalProgram> toProgram =
         script ->
             StoreCommandFactory.create(

@@ -151,7 +151,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
       ImageDefaults image,
       ServerDescription description,
       PlaceholderValues values) {
-    if (store.hasRoles() && !description.program().command().isEmpty()) {
+    if (store.hasNamedRoles() && !description.program().command().isEmpty()) {
       return description.argv(values);
     }
     List<String> arguments = values.fillArgv(description.program().arguments());
@@ -210,7 +210,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     service(node)
         .ifPresent(nodeService ->
             ports.replaceAll((name, number) ->
-                correspondingPort(number, role.services().getFirst(), nodeService)));
+                correspondingPort(number, role.composeServices().getFirst(), nodeService)));
     return ports;
   }
 

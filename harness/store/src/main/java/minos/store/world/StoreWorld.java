@@ -31,7 +31,7 @@ public interface StoreWorld {
           throw new FaultNotInjected("Minos cannot change the version of " + node);
         };
 
-    void prepare(String node, StoreVersion version) throws FaultNotInjected;
+    void prepareVersion(String node, StoreVersion version) throws FaultNotInjected;
   }
 
   static List<StoreWorld> all() {

@@ -133,7 +133,7 @@ class SqlClientTest {
     ", false"
   })
   void knows_which_errors_of_a_commit_mean_a_rollback(String state, boolean rolledBack) {
-    assertEquals(rolledBack, SqlConnection.impliesRollback(new SQLException("it failed", state)));
+    assertEquals(rolledBack, SqlConnection.isConflict(new SQLException("it failed", state)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -163,7 +163,7 @@ class SqlClientTest {
         StoreDriver driver = StoreProtocol.JDBC.driver(attached, new RealTime())) {
       assertEquals("ok 7", other.outcome("register", "write", 7L));
       assertEquals("ok 8", run.outcome("register", "write", 8L));
-      assertEquals(Optional.empty(), driver.removeAll());
+      assertEquals(Optional.empty(), driver.removeRunData());
       assertEquals("ok null", later.outcome("register", "read", null));
       assertEquals("ok 7", other.outcome("register", "read", null));
     }

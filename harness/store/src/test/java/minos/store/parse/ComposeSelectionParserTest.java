@@ -46,7 +46,7 @@ class ComposeSelectionParserTest {
 
     assertEquals(
         List.of("db1", "db2"),
-        store.mainRole().services().stream().map(ComposeService::name).toList());
+        store.mainRole().composeServices().stream().map(ComposeService::name).toList());
     assertEquals(
         "a",
         store
@@ -98,6 +98,6 @@ class ComposeSelectionParserTest {
     StoreDescription store =
         read("compose: replicas.yml\nroles: {db: {ready: {command: 'ping {n3.address}'}}}");
 
-    assertEquals(3, store.mainRole().services().size());
+    assertEquals(3, store.mainRole().composeServices().size());
   }
 }

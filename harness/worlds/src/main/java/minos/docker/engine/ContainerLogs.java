@@ -103,7 +103,7 @@ public final class ContainerLogs {
   }
 
   /** In one line: the last error in the {@linkplain #tail tail}, or else the end of the tail. */
-  public static String lastOutput(Engine engine, String container, Instant after) {
+  public static String lastErrorOrOutput(Engine engine, String container, Instant after) {
     String text = tail(engine, container, after);
     String reason =
         CrashReasonFinder.reasonIn(text.substring(Math.max(0, text.length() - ERROR_SEARCH_CHARS)));

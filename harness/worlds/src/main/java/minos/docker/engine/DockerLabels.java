@@ -19,10 +19,10 @@ public final class DockerLabels {
   public static final String KEPT = "minos.kept";
 
   /** Marks containers with a {@link minos.host.disk.LoopDisk}. */
-  public static final String DISK = "minos.disk";
+  public static final String HAS_LOOP_DISK = "minos.disk";
 
   /** Marks volumes that hold a {@link minos.host.disk.LoopDisk} backing file. */
-  public static final String DISK_FILE = "minos.disk-file";
+  public static final String LOOP_DISK_FILE = "minos.disk-file";
 
   /**
    * Marks nodes whose image lacks the tools for network faults. The value is the id of the sidecar

@@ -30,7 +30,7 @@ public record DockerObjectRemover(Engine engine) {
         () -> {
           InspectVolumeResponse volume = engine.client().inspectVolumeCmd(name).exec();
           Map<String, String> labels = volume.getLabels();
-          if (labels != null && labels.containsKey(DockerLabels.DISK_FILE)) {
+          if (labels != null && labels.containsKey(DockerLabels.LOOP_DISK_FILE)) {
             releaseDisk(Path.of(volume.getMountpoint()));
           }
           engine.client().removeVolumeCmd(name).exec();

@@ -124,8 +124,8 @@ public final class AdoptedContainer implements ServerProcess {
   }
 
   @Override
-  public String lastWords() {
-    return host.server().lastWords();
+  public String logTail() {
+    return host.server().logTail();
   }
 
   @Override

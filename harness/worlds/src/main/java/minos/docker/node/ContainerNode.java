@@ -108,7 +108,7 @@ public final class ContainerNode extends HostNode {
         Path.of(
             "/proc/" + toolsContainer.pid() + "/root" + ServerStartConfigurer.SUPERVISOR_SOCKET);
     try {
-      syscallSupervisor.listenAt(socket);
+      syscallSupervisor.restartListenerAt(socket);
       Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
     } catch (IOException e) {
       throw new FaultNotInjected(name() + ": cannot watch its system calls: " + e.getMessage(), e);

@@ -139,8 +139,8 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   @Override
-  public String lastWords() {
-    return ContainerLogs.lastOutput(engine, id, earlierOutputEnd);
+  public String logTail() {
+    return ContainerLogs.lastErrorOrOutput(engine, id, earlierOutputEnd);
   }
 
   @Override

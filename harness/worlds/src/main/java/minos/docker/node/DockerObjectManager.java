@@ -121,7 +121,7 @@ public final class DockerObjectManager {
     Map<String, String> nodeLabels = new HashMap<>(labels);
     nodeLabels.put(DockerLabels.NODE, node.name());
     if (node.diskMegabytes() > 0) {
-      nodeLabels.put(DockerLabels.DISK, "1");
+      nodeLabels.put(DockerLabels.HAS_LOOP_DISK, "1");
     }
     String address = Objects.requireNonNull(addresses.get(node.name()));
     try {
@@ -278,7 +278,7 @@ public final class DockerObjectManager {
   private String createLoopDevice(
       NodeSpec node, String backingVolume, Map<String, String> nodeLabels) throws ClusterFailed {
     Map<String, String> labels = new HashMap<>(nodeLabels);
-    labels.put(DockerLabels.DISK_FILE, "1");
+    labels.put(DockerLabels.LOOP_DISK_FILE, "1");
     CreateVolumeCmd command =
         engine.client().createVolumeCmd().withName(backingVolume).withLabels(labels);
     createTracked(volumes, () -> command.exec().getName());

@@ -94,7 +94,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
             /* ports= */ List.of(),
             /* dataPath= */ "",
             /* files= */ List.of());
-    boolean hasOwnDisk = container.getLabels().containsKey(DockerLabels.DISK);
+    boolean hasOwnDisk = container.getLabels().containsKey(DockerLabels.HAS_LOOP_DISK);
     ContainerHost host =
         ContainerHost.of(
             engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);

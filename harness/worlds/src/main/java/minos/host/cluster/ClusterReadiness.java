@@ -60,12 +60,12 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     Optional<String> timeoutMessage =
         await("waiting until the nodes serve", store.startLimit(), store::isReady);
     if (timeoutMessage.isPresent()) {
-      throw servers.notReady(
+      throw servers.notReadyError(
           servers.nodes().getFirst().name(), store.whyNotReady() + ", " + timeoutMessage.get());
     }
-    servers.ready(store::restartsOnExit);
+    servers.onStoreReady(store::restartsOnExit);
     try {
-      store.proveReady();
+      store.requireNeededFaultsAvailable();
     } catch (FaultNotInjected e) {
       throw new ClusterFailed("a fault of this run is not available: " + e.getMessage(), e);
     }
@@ -81,7 +81,8 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   public Optional<String> await(
       String step, Duration timeout, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
     progress.at(step, /* progress= */ "");
-    return awaitAllowingForLoad(timeout, servers::load, maxWait -> pollUntil(maxWait, isDone));
+    return awaitAllowingForLoad(
+        timeout, servers::machineLoad, maxWait -> pollUntil(maxWait, isDone));
   }
 
   /** Polls a condition, and meanwhile runs the event loop, which watches and restarts servers. */

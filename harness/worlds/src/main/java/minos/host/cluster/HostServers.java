@@ -70,7 +70,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   /** Enables the clock faults of a node that starts with libfaketime. */
-  protected void useClocks(HostNode node, ClockProbe probe) {
+  protected void enableClockFaults(HostNode node, ClockProbe probe) {
     ServerClocks serverClocks = new ServerClocks(node, probe);
     clocks.put(node.name(), serverClocks);
     node.enableFaults(serverClocks);
@@ -100,7 +100,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public boolean isPartitionedFromClients(String node) {
+  public boolean keepsClientsFrom(String node) {
     return network.isCutFromClients(node);
   }
 
@@ -117,7 +117,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public void ready(Predicate<String> shouldRestart) {
+  public void onStoreReady(Predicate<String> shouldRestart) {
     nodes.forEach(node -> node.loopDisk().ifPresent(LoopDiskSaboteur::startCountingWrites));
     exitWatch = Optional.of(new ExitWatch(List.copyOf(nodes), time, shouldRestart));
     exitWatch.get().schedulePoll();
@@ -218,7 +218,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public Optional<MachineLoad> load() {
+  public Optional<MachineLoad> machineLoad() {
     return nodes.stream().flatMap(node -> load(node).stream()).findFirst();
   }
 

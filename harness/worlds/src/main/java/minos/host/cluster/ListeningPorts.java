@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
  * The ports on which a server actually listens.
  *
  * @param addressesByPort the bound addresses of each port, such as {@code 127.0.0.1}, or {@link
- *     #ANY} for all
+ *     #ANY_ADDRESS} for all
  */
 public record ListeningPorts(SortedMap<Integer, Set<String>> addressesByPort) {
-  static final String ANY = "0.0.0.0";
+  static final String ANY_ADDRESS = "0.0.0.0";
 
   public boolean accepts(String address, int port) {
     Set<String> boundAddresses = addressesByPort.getOrDefault(port, Set.of());
-    return boundAddresses.contains(ANY) || boundAddresses.contains(address);
+    return boundAddresses.contains(ANY_ADDRESS) || boundAddresses.contains(address);
   }
 
   /**
@@ -31,6 +31,6 @@ public record ListeningPorts(SortedMap<Integer, Set<String>> addressesByPort) {
   }
 
   private static String format(String address, int port) {
-    return address.equals(ANY) ? String.valueOf(port) : address + ":" + port;
+    return address.equals(ANY_ADDRESS) ? String.valueOf(port) : address + ":" + port;
   }
 }

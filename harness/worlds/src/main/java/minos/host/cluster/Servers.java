@@ -36,7 +36,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
   }
 
   /** Whether the active partition separates a node from clients, and thus from Minos. */
-  default boolean isPartitionedFromClients(String node) {
+  default boolean keepsClientsFrom(String node) {
     return false;
   }
 
@@ -59,11 +59,11 @@ public interface Servers extends ServerHealth, AutoCloseable {
   }
 
   /** The load of the servers' machine; empty if unknown. */
-  Optional<MachineLoad> load();
+  Optional<MachineLoad> machineLoad();
 
   @Override
   default Optional<String> overload() {
-    return load().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
+    return machineLoad().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
   }
 
   /**
@@ -74,7 +74,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
   void requireRunning() throws ClusterFailed;
 
   /** Creates the error for a server that runs but is not ready, including its last output. */
-  default ClusterFailed notReady(String node, String why) {
+  default ClusterFailed notReadyError(String node, String why) {
     return new ClusterFailed(why + "; last output of " + node + ": " + node(node).lastWords());
   }
 
@@ -83,7 +83,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
    *
    * @param shouldRestart selects the nodes to restart after an unexpected exit
    */
-  default void ready(Predicate<String> shouldRestart) {}
+  default void onStoreReady(Predicate<String> shouldRestart) {}
 
   /**
    * Tests whether faults can change these nodes' clocks and timers, while clients send requests.

@@ -56,7 +56,7 @@ public interface StoreAdapter
   }
 
   /** Called when the cluster is ready; throws if a fault that the run needs is not available. */
-  default void proveReady() throws FaultNotInjected {}
+  default void requireNeededFaultsAvailable() throws FaultNotInjected {}
 
   /** Extra entries for {@link Cluster#description()}. */
   default Map<String, String> description() {

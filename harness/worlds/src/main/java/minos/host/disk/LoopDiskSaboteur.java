@@ -138,7 +138,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     for (Map.Entry<LoopDisk, UnsyncedTails> entry : snapshotByDisk.entrySet()) {
       LoopDisk disk = entry.getKey();
       UnsyncedTails snapshot = entry.getValue();
-      restoredBytes += disk.withTemporaryMount(snapshot::tear);
+      restoredBytes += disk.withTemporaryMount(snapshot::restorePartly);
     }
     snapshotByDisk.clear();
   }

@@ -59,13 +59,13 @@ record UnsyncedTails(Map<Path, byte[]> files) {
    * @param folder the data folder after the power loss
    * @return the number of restored bytes
    */
-  long tear(Path folder) throws FaultNotInjected {
+  long restorePartly(Path folder) throws FaultNotInjected {
     long restoredBytes = 0;
     for (Map.Entry<Path, byte[]> entry : files.entrySet()) {
       Path file = folder.resolve(entry.getKey());
       try {
         if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-          restoredBytes += tear(file, entry.getValue());
+          restoredBytes += restorePartly(file, entry.getValue());
         }
       } catch (IOException e) {
         throw new FaultNotInjected("cannot tear " + entry.getKey() + ": " + e.getMessage(), e);
@@ -74,7 +74,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     return restoredBytes;
   }
 
-  private static int tear(Path file, byte[] before) throws IOException {
+  private static int restorePartly(Path file, byte[] before) throws IOException {
     byte[] after = Files.readAllBytes(file);
     // Both lengths leave out the zeros at the end of a preallocated file.
     int keptBytes = StoredFiles.written(after);

@@ -59,7 +59,7 @@ record ClusterHosts(List<HostNode> nodes) {
   /**
    * Expands a map keyed by primary address to cover each node's {@link Host#reachableAddresses}.
    */
-  <V> Map<String, V> copyToAllReachableAddresses(Map<String, V> byAddress) {
+  <V> Map<String, V> withAllAddressesAsKeys(Map<String, V> byAddress) {
     Map<String, V> values = new LinkedHashMap<>();
     for (Host host : hosts()) {
       V value = byAddress.get(host.address());

@@ -44,7 +44,7 @@ final class FlappingPartition implements AutoCloseable {
   }
 
   /** Evidence lines: the number of flaps, and the first error, if any. */
-  synchronized List<String> observations() {
+  synchronized List<String> evidenceLines() {
     List<String> lines = new ArrayList<>();
     lines.add(
         "healed and restored %d times, each for %d ms"

@@ -71,10 +71,10 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     // The packet fault script runs again at the end, to list what really remains.
     return "{\n"
         + PartitionScripts.remove()
-        + PacketFaultScripts.remove()
+        + PacketFaultScripts.removeRules()
         + "} >/dev/null\n"
         + RelayInsertionScripts.remove()
-        + PacketFaultScripts.remove();
+        + PacketFaultScripts.removeRules();
   }
 
   /** Whether the output of {@link #removalScript} still lists a rule, queue or relay of Minos. */
@@ -159,7 +159,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     List<String> lines = new ArrayList<>();
     if (flapping != null) {
       flapping.close();
-      lines.addAll(flapping.observations());
+      lines.addAll(flapping.evidenceLines());
       flapping = null;
     }
     lines.addAll(PartitionVerifier.describeDrops(names(liveHosts), readCounters(liveHosts)));

@@ -71,7 +71,8 @@ final class HostPacketFaults {
     }
     activeDisturbance = Optional.empty();
     for (Host node : liveHosts) {
-      ClusterHosts.removeRules(node, PacketFaultScripts.remove(), PacketFaultScripts::hasLeftovers);
+      ClusterHosts.removeRules(
+          node, PacketFaultScripts.removeRules(), PacketFaultScripts::hasLeftovers);
       observations.add(node.name() + ": all rules and queues of Minos removed");
     }
     return new Evidence(List.copyOf(observations));
@@ -92,8 +93,7 @@ final class HostPacketFaults {
 
   /** Sets the rules of a node that the active disturbance affects; returns the script's output. */
   private String applyRules(Host node) throws FaultNotInjected {
-    Map<String, Long> strengths =
-        cluster.copyToAllReachableAddresses(strengthByPeer(node, allHosts));
+    Map<String, Long> strengths = cluster.withAllAddressesAsKeys(strengthByPeer(node, allHosts));
     if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }

@@ -84,7 +84,7 @@ public final class HostRelay {
    */
   String startRelay(Host node) throws FaultNotInjected {
     Map<String, LinkStrength> strengths =
-        cluster.copyToAllReachableAddresses(strengthByPeer(node, allHosts));
+        cluster.withAllAddressesAsKeys(strengthByPeer(node, allHosts));
     if (activeFault.isEmpty() || strengths.isEmpty()) {
       return "";
     }

@@ -164,7 +164,7 @@ final class PacketFaultScripts {
   }
 
   /** Removes Minos's rules and queues, then prints the remaining ones. */
-  static String remove() {
+  static String removeRules() {
     return """
     while iptables -w -D INPUT -j %1$s 2>/dev/null; do :; done
     iptables -w -F %1$s 2>/dev/null && iptables -w -X %1$s

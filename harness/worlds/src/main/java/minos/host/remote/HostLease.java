@@ -86,7 +86,7 @@ final class HostLease {
    * has begun, and the guard waits for a running script, which holds a shared lock on the pid file
    * as descriptor 9.
    */
-  String whileLeased(String script) {
+  String wrapInLeaseCheck(String script) {
     return """
     { exec 9<%1$s; } 2>/dev/null && flock -s 9 && [ -e %1$s ] ||
       { echo "it has healed itself and removed its server, since it did not hear from Minos"; exit 125; }

@@ -66,7 +66,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
     } catch (IOException e) {
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
     }
-    host.upload(
+    host.runWithInputFile(
         tempFile,
         "dd of=%s bs=1M seek=%d oflag=seek_bytes conv=notrunc,fsync status=none"
             .formatted(path(name), position));
@@ -106,7 +106,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
         }
         // "${file%%/*}" is the folder of the file. The last line hands the folders that root owns
         // in the data folder, such as those just created, to its owner.
-        host.upload(
+        host.runWithInputFile(
             tempFile,
             """
             file=%s data=%s

@@ -155,7 +155,7 @@ public final class RemoteHost implements Host {
   public CommandResult run(Duration timeout, String script) throws FaultNotInjected {
     Connection current = connection();
     try {
-      return current.shells.run(timeout, current.lease.whileLeased(script));
+      return current.shells.run(timeout, current.lease.wrapInLeaseCheck(script));
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected(name + ": " + e.getMessage(), e);
     }
@@ -178,7 +178,7 @@ public final class RemoteHost implements Host {
   }
 
   /** Calls a function of {@code node.sh}, the helper script that the lease installs on the host. */
-  public String runNodeFunction(String call) throws FaultNotInjected {
+  public String runNodeScriptFunction(String call) throws FaultNotInjected {
     return runOrFail(nodeFunctionCommand(call));
   }
 
@@ -188,12 +188,12 @@ public final class RemoteHost implements Host {
   }
 
   /** Wraps a script so that it cannot overlap with the healing at the end of the lease. */
-  String whileLeased(String script) throws FaultNotInjected {
-    return connection().lease.whileLeased(script);
+  String wrapInLeaseCheck(String script) throws FaultNotInjected {
+    return connection().lease.wrapInLeaseCheck(script);
   }
 
   /** Runs a script with a file of this machine as its input. */
-  public void upload(Path file, String script) throws FaultNotInjected {
+  public void runWithInputFile(Path file, String script) throws FaultNotInjected {
     transfer(script, /* input= */ Optional.of(file), /* output= */ Optional.empty());
   }
 
@@ -205,7 +205,7 @@ public final class RemoteHost implements Host {
   private void transfer(String script, Optional<Path> input, Optional<Path> output)
       throws FaultNotInjected {
     requireSuccess(
-        access.asRoot(whileLeased(script)).runRedirected(TRANSFER_TIMEOUT, input, output));
+        access.asRoot(wrapInLeaseCheck(script)).runRedirected(TRANSFER_TIMEOUT, input, output));
   }
 
   /** The program that prints the output of the server until the lease ends. */

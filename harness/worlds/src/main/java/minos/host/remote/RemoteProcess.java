@@ -52,7 +52,7 @@ final class RemoteProcess implements ServerProcess {
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (host.isConnected()) {
-      host.runNodeFunction("signal " + signal);
+      host.runNodeScriptFunction("signal " + signal);
     }
   }
 
@@ -61,7 +61,7 @@ final class RemoteProcess implements ServerProcess {
     if (!host.isConnected()) {
       return Node.State.GONE;
     }
-    String stateCodes = host.runNodeFunction("state");
+    String stateCodes = host.runNodeScriptFunction("state");
     if (stateCodes.isEmpty()) {
       // An attached server is restarted externally, and its process may be invisible to Minos.
       return launchSpec.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
@@ -101,7 +101,7 @@ final class RemoteProcess implements ServerProcess {
   }
 
   @Override
-  public String lastWords() {
+  public String logTail() {
     String reason = CrashReasonFinder.reasonIn(tailSinceStart(CRASH_REASON_SEARCH_BYTES));
     return reason.isEmpty() ? "none" : reason;
   }

@@ -22,7 +22,7 @@ record ServerCommands(RemoteHost host) {
   /** Lets the remote timeout fire first; killing ssh or kubectl would leave the command running. */
   private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(3);
 
-  /** How a {@link HostLease#whileLeased} script exits once the watchdog has begun to heal. */
+  /** How a {@link HostLease#wrapInLeaseCheck} script exits once the watchdog has begun to heal. */
   private static final int NO_LEASE_EXIT_CODE = 125;
 
   private static final String CONTEXT_HEADER = "minos: context\n";
@@ -59,7 +59,8 @@ record ServerCommands(RemoteHost host) {
     if (!host.access().hasServerContainer()) {
       // The watchdog waits for the command, so the heal script always runs after it. "9<&-" keeps
       // the command from inheriting the lock for which the watchdog waits.
-      return shellCommand("bash", host.whileLeased(timeoutCommand + " \"$@\" 9<&-; exit"), command);
+      return shellCommand(
+          "bash", host.wrapInLeaseCheck(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may lack sh and timeout, so wrap only a command that needs sh anyway.
     if (!command.getFirst().equals("sh")) {

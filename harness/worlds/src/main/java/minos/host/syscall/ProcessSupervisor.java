@@ -129,7 +129,7 @@ public final class ProcessSupervisor extends Supervisor {
     boolean isRestart = listener().isPresent();
     interceptsAllWritesAtNextStart |= isRestart && writtenBytes() == 0;
     interceptsAllWrites = interceptsAllWritesAtNextStart;
-    listenAt(socket);
+    restartListenerAt(socket);
     byte[] filter =
         new CallFilter(options::watches, interceptsAllWrites, /* watchesAllOpens= */ false)
             .program();
@@ -210,7 +210,7 @@ public final class ProcessSupervisor extends Supervisor {
     } else if (diskRule.failsSync() && fileCall.isSync()) {
       failedCalls++;
       diskRule = DiskRule.HEALTHY;
-      statistics.recordSpared(Spared.FAILED_SYNC);
+      statistics.recordWhyDataSurvived(Spared.FAILED_SYNC);
       call.completeWith(EIO);
     } else if (diskRule.syncDelayMillis() > 0 && fileCall.isSync()) {
       slowedCalls++;
@@ -315,8 +315,8 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   /**
-   * Disables the cache of decoded calls ({@link RepeatedCalls}), since with it, writes just after a
-   * sync count as durable.
+   * Disables the cache of decoded calls ({@link DecodedCallCache}), since with it, writes just
+   * after a sync count as durable.
    */
   synchronized void expectPowerLoss() {
     flushCallCache();

@@ -33,7 +33,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   private final Predicate<Path> isDiagnosticLog;
 
   private final Map<String, String> lastCallByFilePattern = new HashMap<>();
-  private final RepeatedCalls callCache = new RepeatedCalls(this::expireCallCache);
+  private final DecodedCallCache callCache = new DecodedCallCache(this::expireCallCache);
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
@@ -48,7 +48,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** Decodes a call and answers it, usually through {@link #answerUnlessTrapped}. */
   abstract void handle(CallListener.Call call);
 
-  /** Whether cached calls ({@link RepeatedCalls}) may bypass {@link #handle}. */
+  /** Whether cached calls ({@link DecodedCallCache}) may bypass {@link #handle}. */
   boolean allowsCaching() {
     return true;
   }
@@ -57,7 +57,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   void onCachedSync(Path file) {}
 
   /** Replaces the listener with a new one for the next start of the server. */
-  public synchronized void listenAt(Path socket) throws IOException {
+  public synchronized void restartListenerAt(Path socket) throws IOException {
     close();
     lastCallByFilePattern.clear();
     listener = Optional.of(new CallListener(socket, this::receive));

@@ -187,7 +187,7 @@ public final class SyscallStatistics {
   }
 
   /** Records why a simulated fault had to keep data that a real one could have lost. */
-  synchronized void recordSpared(SystemCalls.Spared reason) {
+  synchronized void recordWhyDataSurvived(SystemCalls.Spared reason) {
     sparedReasons.add(reason);
   }
 

@@ -144,7 +144,7 @@ final class WatchedData {
   private void recordRename(Path from, Path to) throws IOException {
     boolean canUndo = unsynced.beforeRename(from, to);
     if (!canUndo) {
-      statistics.recordSpared(Spared.FOLDER_RENAME);
+      statistics.recordWhyDataSurvived(Spared.FOLDER_RENAME);
     }
   }
 
@@ -152,7 +152,9 @@ final class WatchedData {
     unsynced.syncExternalFile(call.procFile("fd/" + call.descriptor()));
   }
 
-  /** Records a sync that was not decoded again, since {@link RepeatedCalls} had cached its file. */
+  /**
+   * Records a sync that was not decoded again, since {@link DecodedCallCache} had cached its file.
+   */
   void recordCachedSync(Path file) {
     try {
       unsynced.sync(file, file, /* isDataOnly= */ true);
@@ -221,7 +223,7 @@ final class WatchedData {
     if (sparedReason.isEmpty() && isTrackingLost && lostData.bytes() == 0) {
       sparedReason = Optional.of(Spared.UNREADABLE_CALLS);
     }
-    sparedReason.ifPresent(statistics::recordSpared);
+    sparedReason.ifPresent(statistics::recordWhyDataSurvived);
     return new PowerLoss(lostData, sparedReason);
   }
 

@@ -158,7 +158,7 @@ final class DiskPages {
   }
 
   /** Counts the bytes of a range, without the trailing zeros of each page. */
-  static long writtenBytes(Path file, RandomAccessFile source, long from, long to)
+  static long countBytesWithoutTrailingZeros(Path file, RandomAccessFile source, long from, long to)
       throws IOException {
     BitSet candidates = pagesWithData(file, to);
     candidates.clear(0, pageAt(from));

@@ -283,7 +283,8 @@ final class UnsyncedFile {
       long newSize = Math.clamp(explicitLength, keptBytes, size);
       long lostBytes = pages.restore(file, content, synced, choices::drawIsLost);
       if (keptBytes < size) {
-        long zeroedBytes = DiskPages.writtenBytes(file, content, keptBytes, newSize);
+        long zeroedBytes =
+            DiskPages.countBytesWithoutTrailingZeros(file, content, keptBytes, newSize);
         lostBytes += size - newSize + zeroedBytes;
         // Truncating and then growing the file fills it with zeros from keptBytes on.
         content.setLength(keptBytes);

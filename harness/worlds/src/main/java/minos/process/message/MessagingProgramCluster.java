@@ -131,7 +131,7 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public List<String> deaths() {
-    return programs.diagnoses();
+    return programs.failureDescriptions();
   }
 
   @Override

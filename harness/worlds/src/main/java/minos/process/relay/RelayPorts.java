@@ -107,7 +107,7 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /** Starts polling the servers, so that each link listens only while its server listens. */
-  void startMirroringServers() {
+  void startMirroringListeningState() {
     mirrorsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
     BlockingWork.start(() -> {
@@ -119,14 +119,14 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /** Updates the links to a node at once, since a peer may connect before the next poll. */
-  void updateLinks(String node) {
+  void refreshLinksTo(String node) {
     update(link -> link.server.node().equals(node));
   }
 
   /**
-   * Like {@link #updateLinks}, but checks only refusing links. Cheap enough to call per message.
+   * Like {@link #refreshLinksTo}, but checks only refusing links. Cheap enough to call per message.
    */
-  void updateRefusingLinks(String node) {
+  void refreshRefusingLinksTo(String node) {
     update(link -> link.isRefusing && link.server.node().equals(node));
   }
 

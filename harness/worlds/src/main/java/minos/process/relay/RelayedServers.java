@@ -123,7 +123,7 @@ public final class RelayedServers implements Servers {
           time,
           output,
           () -> {
-            relay.ports().updateLinks(node);
+            relay.ports().refreshLinksTo(node);
             // Treat the initialization of a wiped disk as durable, as at cluster startup.
             if (wasWiped) {
               supervisors.syncAll(node);
@@ -254,7 +254,7 @@ public final class RelayedServers implements Servers {
   }
 
   @Override
-  public ClusterFailed notReady(String node, String why) {
+  public ClusterFailed notReadyError(String node, String why) {
     return programs.failure(node, why);
   }
 
@@ -266,7 +266,7 @@ public final class RelayedServers implements Servers {
       }
     }
     if (usesRelayPorts) {
-      relay.ports().startMirroringServers();
+      relay.ports().startMirroringListeningState();
     }
   }
 
@@ -282,7 +282,7 @@ public final class RelayedServers implements Servers {
       if (server.relayPorts().containsValue(target.getPort())) {
         // No redirect is needed, but a relay port listens only while its server does. Bring the
         // port up to date before the connection arrives.
-        relay.ports().updateLinks(server.node());
+        relay.ports().refreshLinksTo(server.node());
       } else if (isTarget && !usesRelayPorts && !server.equals(caller)) {
         return OptionalInt.of(relay.portForRedirect(caller.node(), server, target));
       }
@@ -298,7 +298,7 @@ public final class RelayedServers implements Servers {
   @Override
   public Map<Capability, String> prepareClocks(List<String> nodes) {
     try {
-      programs.testClocks(nodes);
+      programs.requireShiftableClocks(nodes);
       return Map.of();
     } catch (FaultNotInjected e) {
       return Map.of(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
@@ -307,7 +307,7 @@ public final class RelayedServers implements Servers {
 
   /** Marks everything written during setup as durable, as if an operator had called sync. */
   @Override
-  public void ready(Predicate<String> shouldRestart) {
+  public void onStoreReady(Predicate<String> shouldRestart) {
     supervisors.syncAll();
   }
 
@@ -342,13 +342,13 @@ public final class RelayedServers implements Servers {
   }
 
   @Override
-  public Optional<MachineLoad> load() {
+  public Optional<MachineLoad> machineLoad() {
     return MachineLoad.local();
   }
 
   @Override
   public List<String> deaths() {
-    return programs.diagnoses();
+    return programs.failureDescriptions();
   }
 
   @Override

@@ -133,9 +133,9 @@ final class TcpRelay implements Network, AutoCloseable {
       return;
     }
     if (isEof) {
-      ports.updateLinks(nodes.get(source));
+      ports.refreshLinksTo(nodes.get(source));
     } else {
-      ports.updateRefusingLinks(nodes.get(source));
+      ports.refreshRefusingLinksTo(nodes.get(source));
     }
   }
 
@@ -171,7 +171,7 @@ final class TcpRelay implements Network, AutoCloseable {
       RelayedStream.Endpoint to = new RelayedStream.Endpoint(server, target);
       RelayedStream.startBothDirections(this, time, from, to, log);
     } catch (IOException e) {
-      ports.updateLinks(serverLocation.node());
+      ports.refreshLinksTo(serverLocation.node());
       RelayedStream.reset(caller); // The connection is accepted, so it is too late to refuse it.
       if (server != null) {
         RelayedStream.reset(server);

@@ -21,7 +21,7 @@ class UnsyncedTailsTest {
     Path log = Files.writeString(folder.resolve("log"), before.replace('_', '\0'));
     UnsyncedTails tails = UnsyncedTails.snapshotOf(folder);
     Files.writeString(log, after.replace('_', '\0'));
-    long unused = tails.tear(folder);
+    long unused = tails.restorePartly(folder);
     return Files.readString(log).replace('\0', '_');
   }
 

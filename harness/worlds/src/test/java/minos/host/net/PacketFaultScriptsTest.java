@@ -80,7 +80,7 @@ class PacketFaultScriptsTest {
 
   @Test
   void are_removed_by_name_so_that_others_stay() {
-    assertFalse(PacketFaultScripts.remove().contains("-F INPUT"));
+    assertFalse(PacketFaultScripts.removeRules().contains("-F INPUT"));
     assertTrue(PacketFaultScripts.hasLeftovers("-N MINOS-LOSS"));
     assertFalse(PacketFaultScripts.hasLeftovers("-P INPUT ACCEPT\nqdisc noqueue 0: root refcnt 2"));
   }

@@ -141,7 +141,7 @@ class GuardTest {
           host.runOrFail(
               "cd %s/run; touch attached; echo %d >first; echo 1 >boot-time"
                   .formatted(folder, server.pid()));
-      unused = host.runNodeFunction("signal STOP");
+      unused = host.runNodeScriptFunction("signal STOP");
       machine.signalGuard("KILL");
       host.disconnect();
       if (hasBooted) {

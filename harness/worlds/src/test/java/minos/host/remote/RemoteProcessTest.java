@@ -41,6 +41,6 @@ class RemoteProcessTest {
             "", List.of(command), Map.of(), List.of(), folder, List.of(), (kind, name) -> false));
     server.start();
     assertTrue(Polling.until(Duration.ofSeconds(10), server::exitedCleanly));
-    return server.lastWords();
+    return server.logTail();
   }
 }

@@ -151,7 +151,7 @@ class RelayTransparencyTest {
   void looks_like_a_direct_one_at_a_link_port() throws IOException {
     String direct = output(calling(port));
     relay.ports().openLink(link, server, port);
-    relay.ports().startMirroringServers();
+    relay.ports().startMirroringListeningState();
 
     assertEquals(direct, output(calling(link).withArguments("retry until the link has opened")));
     assertThrows(IOException.class, () -> new ServerSocket(link).close(), "it stays reserved");

@@ -49,7 +49,7 @@ record ClientCommand(String text) implements ExampleRequest {
     String serverList = server + "([,; ](\\w+://)?" + server + ")*";
     String portList = port + "(," + port + ")*";
     return new ClientCommand(
-        text.replaceAll(serverList, PROBE_ADDRESS).replaceAll(portList, "{client}"));
+        text.replaceAll(serverList, LOCAL_SERVER_ADDRESS).replaceAll(portList, "{client}"));
   }
 
   @Override
@@ -89,6 +89,6 @@ record ClientCommand(String text) implements ExampleRequest {
 
   @Override
   public void writeTo(DescriptionText lines, String indent, String server) {
-    lines.line(indent + "command: " + quoted(command().replace(PROBE_ADDRESS, server)));
+    lines.line(indent + "command: " + quoted(command().replace(LOCAL_SERVER_ADDRESS, server)));
   }
 }

@@ -148,7 +148,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   public RequestTemplate template() {
     return new RequestTemplate.Http(
         method,
-        new TextTemplate("http://" + PROBE_ADDRESS + path),
+        new TextTemplate("http://" + LOCAL_SERVER_ADDRESS + path),
         body.isEmpty() ? Optional.empty() : Optional.of(new TextTemplate(body)),
         ExampleRequest.headersByName(headers));
   }

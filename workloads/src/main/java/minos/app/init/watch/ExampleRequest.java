@@ -20,7 +20,7 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   String LOCAL_HOST_REGEX = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
   /** Where {@link RequestProbe} sends requests; the placeholder is the client port. */
-  String PROBE_ADDRESS = "127.0.0.1:{client}";
+  String LOCAL_SERVER_ADDRESS = "127.0.0.1:{client}";
 
   /** Separates the parts of {@link #text}. */
   String PART_SEPARATOR = "\0";

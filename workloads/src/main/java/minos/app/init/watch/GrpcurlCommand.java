@@ -165,7 +165,7 @@ record GrpcurlCommand(
   @Override
   public RequestTemplate template() {
     return new RequestTemplate.Grpc(
-        new TextTemplate(PROBE_ADDRESS),
+        new TextTemplate(LOCAL_SERVER_ADDRESS),
         method,
         definition,
         body.isEmpty() ? Optional.empty() : Optional.of(new TextTemplate(body)),

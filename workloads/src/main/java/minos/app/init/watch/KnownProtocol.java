@@ -47,7 +47,7 @@ enum KnownProtocol {
    * Adds the client to the description. For Redis and etcd, which need no login, also writes a key,
    * so that the servers' syncs reveal their write-ahead logs.
    */
-  void describe(DescriptionText text, WatchedCluster cluster, List<Integer> ports) {
+  void addClientAndWriteKey(DescriptionText text, WatchedCluster cluster, List<Integer> ports) {
     text.line("client: " + DescriptionDraft.CLIENTS_BY_PORT.get(defaultPort));
     if (this == REDIS) {
       text.line("operations: [read, write]", "remove this line if the store has scripts and lists");

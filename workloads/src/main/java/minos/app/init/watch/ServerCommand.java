@@ -98,7 +98,7 @@ final class ServerCommand {
    * Rewrites {@code go run} so that it builds in the project but runs the server in its data
    * folder. Empty for other commands.
    */
-  static Optional<String> goRunInDataFolder(String command) {
+  static Optional<String> rewriteGoRunForDataFolder(String command) {
     String rewritten = command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' ");
     return rewritten.equals(command) ? Optional.empty() : Optional.of(rewritten);
   }

@@ -72,7 +72,7 @@ record WatchedClients(
     DescriptionText text = new DescriptionText();
     if (examples.isEmpty()) {
       protocol.ifPresentOrElse(
-          it -> it.describe(text, cluster, ports),
+          it -> it.addClientAndWriteKey(text, cluster, ports),
           () -> DescriptionDraft.writeExampleRequests(text));
       return text.toString();
     }

@@ -167,7 +167,9 @@ public final class WatchedDescription {
     }
     describeCommandsAndPorts(
         runsInDataFolder
-            ? variants.stream().map(it -> ServerCommand.goRunInDataFolder(it).orElse(it)).toList()
+            ? variants.stream()
+                .map(it -> ServerCommand.rewriteGoRunForDataFolder(it).orElse(it))
+                .toList()
             : variants,
         String.join(" ", lastServerConfig),
         /* hasSetup= */ !setupSteps.isEmpty());
@@ -176,7 +178,7 @@ public final class WatchedDescription {
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
           "the first server starts alone");
     }
-    if (runsInDataFolder && ServerCommand.goRunInDataFolder(variants.getLast()).isEmpty()) {
+    if (runsInDataFolder && ServerCommand.rewriteGoRunForDataFolder(variants.getLast()).isEmpty()) {
       text.line("folder: '{data}'", "servers write to their working directory");
     }
     placeholders

@@ -193,7 +193,7 @@ final class ChangeLog {
   }
 
   /** The first change with a revision in {@code (after, upTo]}. */
-  Optional<Change> firstChange(long after, long upTo) {
+  Optional<Change> firstChangeBetween(long after, long upTo) {
     return Optional.ofNullable(byRevision.higherKey(after))
         .filter(it -> it <= upTo)
         .flatMap(it -> changesAt(it).stream().findFirst());

@@ -79,7 +79,7 @@ public final class WatchCheck {
 
   private void recordPossibleWrites(int operation) {
     if (history.f(operation).equals(WRITE)) {
-      log.addPossibleWrite(operation, history.element(operation));
+      log.addPossibleWrite(operation, history.nonNullArgument(operation));
     } else if (history.f(operation).equals("txn")) {
       EtcdCalls.possiblePuts(call(operation))
           .forEach(put -> log.addPossibleWrite(operation, put.getValue()));
@@ -102,7 +102,7 @@ public final class WatchCheck {
   private void recordReadValues(int operation) {
     for (EtcdCalls.ObservedKey observed : EtcdCalls.observedKeys(call(operation))) {
       if (observed.value() != null) {
-        log.add(new Change(operation, observed.revision(), observed.key(), observed.value()));
+        log.add(new Change(operation, observed.modRevision(), observed.key(), observed.value()));
       }
     }
   }
@@ -186,7 +186,7 @@ public final class WatchCheck {
 
   private void checkNotStale(int operation, EtcdCalls.ObservedKey observed) {
     log.lastChange(observed.key(), observed.unchangedUntil())
-        .filter(lastChange -> lastChange.revision() > observed.revision())
+        .filter(lastChange -> lastChange.revision() > observed.modRevision())
         .ifPresent(lastChange ->
             violations.add(
                 Violations.Rule.RESULTS,
@@ -194,7 +194,7 @@ public final class WatchCheck {
                     .formatted(
                         history.describe(operation),
                         observed.key(),
-                        observed.revision(),
+                        observed.modRevision(),
                         observed.unchangedUntil(),
                         lastChange.describe(history)),
                 operation,
@@ -258,14 +258,14 @@ public final class WatchCheck {
     history.okOperationsInCompletionOrder(WRITE).stream()
         .filter(write ->
             history.completedAt(write) < history.invokedAt(finalWatch)
-                && !log.containsValue(history.element(write)))
+                && !log.containsValue(history.nonNullArgument(write)))
         .findFirst()
         .ifPresent(write ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
                 Reason.of("No watch ever got the value %s of %s, not even %s.")
                     .formatted(
-                        history.element(write),
+                        history.nonNullArgument(write),
                         history.describe(write),
                         history.describe(finalWatch)),
                 finalWatch,

@@ -111,7 +111,7 @@ record WatchResult(
       boolean endsRevision =
           i + 1 == changes.size() || changes.get(i + 1).revision() != change.revision();
       // Look for a skipped revision, or else for a skipped key of the revision that ends here.
-      log.firstChange(reachedRevision, change.revision() - 1)
+      log.firstChangeBetween(reachedRevision, change.revision() - 1)
           .or(() ->
               log.changesAt(change.revision()).stream()
                   .filter(it -> endsRevision && !keysInRevision.contains(it.key()))
@@ -142,7 +142,7 @@ record WatchResult(
           Reason.of(description, ": its progress goes back."),
           operation);
     }
-    log.firstChange(reachedRevision, notification.revision())
+    log.firstChangeBetween(reachedRevision, notification.revision())
         .ifPresent(missed ->
             violations.add(
                 Violations.Rule.PROGRESS_AFTER_CHANGES,

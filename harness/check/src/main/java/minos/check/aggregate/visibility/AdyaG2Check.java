@@ -21,7 +21,7 @@ public final class AdyaG2Check {
    *     began
    */
   public static CheckFindings run(ObjectHistory history, boolean inRealTime) {
-    history.requireOnly("adya-g2", List.of("insert", "read"));
+    history.requireSupportedOperations("adya-g2", List.of("insert", "read"));
     boolean lacksKeys =
         history
             .operations()
@@ -62,7 +62,10 @@ public final class AdyaG2Check {
       history.okOperationsInCompletionOrder("read").stream()
           .filter(read ->
               history.completedAt(insert) < history.invokedAt(read)
-                  && !history.resultList(read).orElse(List.of()).contains(history.element(insert)))
+                  && !history
+                      .resultList(read)
+                      .orElse(List.of())
+                      .contains(history.nonNullArgument(insert)))
           .findFirst()
           .ifPresent(read ->
               findings.addViolation(

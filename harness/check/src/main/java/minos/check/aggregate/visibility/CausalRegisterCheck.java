@@ -56,16 +56,16 @@ public final class CausalRegisterCheck {
     boolean isWrite = history.f(operation).equals("write");
     if (!history.isOk(operation)) {
       if (isWrite && history.isUnknown(operation)) {
-        possibleValues.add(history.element(operation));
+        possibleValues.add(history.nonNullArgument(operation));
       }
       return;
     }
     checkLink(operation);
-    Object value = isWrite ? history.element(operation) : history.result(operation);
+    Object value = isWrite ? history.nonNullArgument(operation) : history.result(operation);
     boolean isNilRead = value == null && history.f(operation).equals("read");
     if (isWrite) {
       possibleValues.clear();
-      possibleValues.add(history.element(operation));
+      possibleValues.add(history.nonNullArgument(operation));
     } else if (isNilRead && !possibleValues.contains(INITIAL_VALUE)) {
       findings.addNote(
           Reason.of("%s found nil after a write; Jepsen takes that for a read without a result.")

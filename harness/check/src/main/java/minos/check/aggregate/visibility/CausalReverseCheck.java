@@ -24,7 +24,7 @@ public final class CausalReverseCheck {
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);
-    history.requireOnly("causal-reverse", List.of("write", "read"));
+    history.requireSupportedOperations("causal-reverse", List.of("write", "read"));
     Map<Object, Integer> writeByElement = history.writesByElement();
     List<Integer> acknowledgedWrites = history.okOperationsInCompletionOrder("write");
     for (int read : history.okOperationsInCompletionOrder("read")) {
@@ -51,15 +51,15 @@ public final class CausalReverseCheck {
       int laterWrite = lastSeenWrite;
       acknowledgedWrites.stream()
           .takeWhile(write -> history.completedAt(write) < history.invokedAt(laterWrite))
-          .filter(write -> !elementsRead.contains(history.element(write)))
+          .filter(write -> !elementsRead.contains(history.nonNullArgument(write)))
           .findFirst()
           .ifPresent(missed ->
               findings.addViolation(
                   Reason.of("%s found %s, but not %s, although %s had completed before %s began.")
                       .formatted(
                           history.describe(read),
-                          history.element(laterWrite),
-                          history.element(missed),
+                          history.nonNullArgument(laterWrite),
+                          history.nonNullArgument(missed),
                           history.describe(missed),
                           history.describe(laterWrite)),
                   read,

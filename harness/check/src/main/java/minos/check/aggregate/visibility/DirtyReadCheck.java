@@ -29,7 +29,7 @@ public final class DirtyReadCheck {
    * @param strict whether all rows of a read must have the same value
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.requireOnly("dirty-read", OPERATIONS);
+    history.requireSupportedOperations("dirty-read", OPERATIONS);
     CheckFindings findings = new CheckFindings(history, strict);
     boolean isRowWorkload =
         history
@@ -47,7 +47,7 @@ public final class DirtyReadCheck {
 
   private static void checkRows(ObjectHistory history, CheckFindings findings) {
     Map<Object, Integer> writes = history.writesByElement();
-    for (int read : findings.requireReads()) {
+    for (int read : findings.okReadsOrAddDoubt()) {
       List<?> values = history.resultList(read).orElse(List.of()).stream().distinct().toList();
       for (Object value : values) {
         Integer write = writes.get(value);
@@ -77,10 +77,10 @@ public final class DirtyReadCheck {
     Map<Object, Integer> provenBy = new LinkedHashMap<>();
     history
         .okOperationsInCompletionOrder("write")
-        .forEach(write -> provenBy.putIfAbsent(history.element(write), write));
+        .forEach(write -> provenBy.putIfAbsent(history.nonNullArgument(write), write));
     history
         .okOperationsInCompletionOrder("read")
-        .forEach(read -> provenBy.putIfAbsent(history.element(read), read));
+        .forEach(read -> provenBy.putIfAbsent(history.nonNullArgument(read), read));
     strongReads.forEach(read ->
         history
             .resultList(read)

@@ -44,8 +44,9 @@ public final class MonotonicCheck {
   public static CheckFindings run(ObjectHistory history) {
     MonotonicCheck check = new MonotonicCheck(history);
     boolean isCockroachWorkload = history.hasOperation("add");
-    history.requireOnly("monotonic", List.of(isCockroachWorkload ? "add" : "inc", "read"));
-    List<Integer> reads = check.findings.requireReads();
+    history.requireSupportedOperations(
+        "monotonic", List.of(isCockroachWorkload ? "add" : "inc", "read"));
+    List<Integer> reads = check.findings.okReadsOrAddDoubt();
     if (!isCockroachWorkload) {
       check.checkCounters();
     } else if (!reads.isEmpty()) {

@@ -17,9 +17,9 @@ public final class SubkeyOrderCheck {
   private SubkeyOrderCheck() {}
 
   public static CheckFindings run(ObjectHistory history) {
-    history.requireOnly("sequential", List.of("write", "read"));
+    history.requireSupportedOperations("sequential", List.of("write", "read"));
     CheckFindings findings = new CheckFindings(history);
-    for (int read : findings.requireReads()) {
+    for (int read : findings.okReadsOrAddDoubt()) {
       List<?> subkeys =
           subkeys(history.result(read))
               .orElseThrow(() ->

@@ -20,7 +20,7 @@ public final class UpsertCheck {
    *     returned
    */
   public static CheckFindings run(ObjectHistory history, boolean strict) {
-    history.requireOnly("upsert", List.of("upsert", "read"));
+    history.requireSupportedOperations("upsert", List.of("upsert", "read"));
     CheckFindings findings = new CheckFindings(history, strict);
     List<Integer> okUpserts = history.okOperationsInCompletionOrder("upsert");
     int firstOkUpsert = okUpserts.isEmpty() ? -1 : okUpserts.getFirst();

@@ -86,7 +86,7 @@ final class CausalPast {
       for (int step = steps.firstStep(order[position]);
           step < steps.endOfSteps(order[position]);
           step++) {
-        if (readSources.source(step) != ReadSources.NONE) {
+        if (readSources.source(step) != ReadSources.NO_SOURCE) {
           lastReadPositions[steps.key(step)] = position;
         }
       }
@@ -192,7 +192,8 @@ final class CausalPast {
   private void visitReadsAndRecordAppends(int transaction, int lastSeenTxn, Visitor visitor) {
     for (int step = steps.firstStep(transaction); step < steps.endOfSteps(transaction); step++) {
       int key = steps.key(step);
-      boolean readsWrittenKey = readSources.source(step) != ReadSources.NONE && writeEnds[key] > 0;
+      boolean readsWrittenKey =
+          readSources.source(step) != ReadSources.NO_SOURCE && writeEnds[key] > 0;
       if (readsWrittenKey && lastSeenTxn > seenBySource(step)) {
         long firstUnseen = pack(key, steps.endOfSteps(lastSeenTxn));
         int searchResult =

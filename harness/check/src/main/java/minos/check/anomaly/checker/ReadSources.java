@@ -21,7 +21,7 @@ final class ReadSources {
    * No source. Only a transaction's first external read of each key has a source. A read is
    * external if it shows what other transactions wrote.
    */
-  static final int NONE = -2;
+  static final int NO_SOURCE = -2;
 
   private static final int NO_STEP = -2;
   private static final int NO_TRANSACTION = -2;
@@ -58,7 +58,7 @@ final class ReadSources {
     versions = new int[appends.length];
     keyStarts = new int[transactions.keyCount() + 1];
     writeByValue = new int[transactions.values().size()];
-    Arrays.fill(sources, NONE);
+    Arrays.fill(sources, NO_SOURCE);
     Arrays.fill(versions, UNREAD);
     IntStream.range(0, transactions.size())
         .filter(transactions::isCommitted)
@@ -149,7 +149,7 @@ final class ReadSources {
         firstRead = step;
         int write = resolveWrite(key, value);
         isWellFormed = write != NO_STEP;
-        sources[step] = isWellFormed ? steps.transaction(write) : NONE;
+        sources[step] = isWellFormed ? steps.transaction(write) : NO_SOURCE;
       }
     }
   }

@@ -189,7 +189,7 @@ final class VisibilityCheck {
       int end = steps.endOfSteps(reader);
       int readKeyCount = 0;
       for (int step = first; step < end; step++) {
-        if (readSources.source(step) != ReadSources.NONE) {
+        if (readSources.source(step) != ReadSources.NO_SOURCE) {
           readByKey[steps.key(step)] = step;
           readKeyCount++;
         }
@@ -241,7 +241,7 @@ final class VisibilityCheck {
       int end = steps.endOfSteps(transaction);
       for (int step = steps.firstStep(transaction); step < end; step++) {
         int processKeyId =
-            readSources.source(step) == ReadSources.NONE
+            readSources.source(step) == ReadSources.NO_SOURCE
                 ? NONE
                 : processKeyIds.find(processBits | steps.key(step));
         if (processKeyId >= 0) {

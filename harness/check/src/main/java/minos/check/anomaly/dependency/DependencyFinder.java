@@ -105,7 +105,7 @@ public abstract class DependencyFinder {
   }
 
   /** Whether the transaction certainly committed. */
-  boolean tookEffect(RecordedTransaction transaction) {
+  boolean certainlyCommitted(RecordedTransaction transaction) {
     return transaction.isCommitted() || observedWriters.contains(transaction.number());
   }
 
@@ -230,7 +230,7 @@ public abstract class DependencyFinder {
    * avoids an edge for every pair of transactions.
    */
   private void addRealTimeEdges() {
-    int[] completed = transactions.byCompletion();
+    int[] completed = transactions.committedInCompletionOrder();
     int nextCompleted = 0;
     int chainTail = -1;
     for (RecordedTransaction transaction : transactions.all()) {

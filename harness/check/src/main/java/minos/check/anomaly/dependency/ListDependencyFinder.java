@@ -60,7 +60,7 @@ final class ListDependencyFinder extends DependencyFinder {
         (keyId, keyAccesses) -> markWritersObserved(keyId, ListRead.longest(keyAccesses.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        if (access.writes() && tookEffect(transaction)) {
+        if (access.writes() && certainlyCommitted(transaction)) {
           accessesOf(accessesByKey, access.key()).appenders.add(transaction.number());
         }
       }
@@ -149,7 +149,7 @@ final class ListDependencyFinder extends DependencyFinder {
         read.list().stream()
             .filter(element -> transactions.isCommitted(readCheck.writer(keyId, element)))
             .toList();
-    return new ListRead(read.transaction(), committed, read.ownAppends());
+    return new ListRead(read.transaction(), committed, read.ownAppendCount());
   }
 
   private void addReadEdges(KeyAccesses keyAccesses, AppendOrder order) {
@@ -187,7 +187,7 @@ final class ListDependencyFinder extends DependencyFinder {
     Write write = order.writeAt(read.list().size() - 1);
     int reader = read.transaction();
     int writer = write.transaction();
-    if (writer == reader && write.index() >= read.ownAppends()) {
+    if (writer == reader && write.index() >= read.ownAppendCount()) {
       String why = "but appended %s itself only later".formatted(read.list().getLast());
       report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
     } else if (writer != reader && !write.isLast()) {

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * A list that a committed transaction read.
  *
- * @param ownAppends the number of the transaction's earlier appends to this list
+ * @param ownAppendCount the number of the transaction's earlier appends to this list
  */
-record ListRead(int transaction, List<?> list, int ownAppends) {
+record ListRead(int transaction, List<?> list, int ownAppendCount) {
   boolean isPrefixOf(ListRead longer) {
     return list.equals(longer.list.subList(0, list.size()));
   }
@@ -16,6 +16,6 @@ record ListRead(int transaction, List<?> list, int ownAppends) {
   static ListRead longest(List<ListRead> reads) {
     return reads.stream()
         .reduce((a, b) -> b.list().size() > a.list().size() ? b : a)
-        .orElse(new ListRead(ListReadCheck.NO_TRANSACTION, List.of(), /* ownAppends= */ 0));
+        .orElse(new ListRead(ListReadCheck.NO_TRANSACTION, List.of(), /* ownAppendCount= */ 0));
   }
 }

@@ -60,7 +60,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         KeyVersions versions =
             versionsByKey.computeIfAbsent(access.key(), none -> new KeyVersions());
-        if (access.writes() && tookEffect(transaction)) {
+        if (access.writes() && certainlyCommitted(transaction)) {
           versions.byWriter.put(transaction.number(), new Version());
         }
       }

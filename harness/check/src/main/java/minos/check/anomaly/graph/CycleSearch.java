@@ -74,7 +74,7 @@ public final class CycleSearch {
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
         int next = view.targetState(state, edge);
         boolean hasRequiredKind = (graph.kinds(edge) & requiredKind) != 0;
-        if (next == FilteredDependencyGraph.NONE
+        if (next == FilteredDependencyGraph.NO_STATE
             || !hasRequiredKind
             || !components.inSameComponent(state, next)) {
           continue;
@@ -131,7 +131,7 @@ public final class CycleSearch {
     for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
       examinedEdges++;
       int next = view.targetState(state, edge);
-      if (next != FilteredDependencyGraph.NONE
+      if (next != FilteredDependencyGraph.NO_STATE
           && lastSearchIdByState[next] != searchId
           && components.inSameComponent(state, next)) {
         lastSearchIdByState[next] = searchId;

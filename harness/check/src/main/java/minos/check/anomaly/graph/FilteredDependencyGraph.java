@@ -14,7 +14,7 @@ import minos.check.anomaly.Isolation;
  */
 public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean hasSnapshots) {
   /** Returned instead of a state if there is none. */
-  public static final int NONE = -1;
+  public static final int NO_STATE = -1;
 
   /**
    * A flag stored with the edge kinds: real time orders only the writes of each key, not whole
@@ -84,14 +84,14 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     return hasSnapshots ? state >> 1 : state;
   }
 
-  /** The state that an edge leads to; {@link #NONE} if it is not visible. */
+  /** The state that an edge leads to; {@link #NO_STATE} if it is not visible. */
   public int targetState(int state, int edge) {
     int edgeKinds = graph.kinds(edge);
     boolean isHiddenRealTimeEdge =
         edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
     boolean hasHiddenKind = (edgeKinds & ~kinds) != 0;
     if (isHiddenRealTimeEdge || hasHiddenKind) {
-      return NONE;
+      return NO_STATE;
     }
     int target = graph.target(edge);
     if (!hasSnapshots) {
@@ -106,7 +106,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     boolean leadsToCommit =
         isRw || (allowsWriteConflicts() && (edgeKinds & DependencyGraph.WW) != 0);
     if (isRw && isFromCommit) {
-      return NONE;
+      return NO_STATE;
     }
     return leadsToCommit ? commitState(target) : startState(target);
   }
@@ -125,31 +125,31 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     return hasSnapshots ? 2 * transaction + 1 : transaction;
   }
 
-  /** Maps a transaction's start state to its commit state; {@link #NONE} for other states. */
+  /** Maps a transaction's start state to its commit state; {@link #NO_STATE} for other states. */
   public int commitStateOfStart(int state) {
     return hasSnapshots && !isCommitState(state) && graph.isTransaction(node(state))
         ? state + 1
-        : NONE;
+        : NO_STATE;
   }
 
-  /** Maps a transaction's commit state to its start state; {@link #NONE} for other states. */
+  /** Maps a transaction's commit state to its start state; {@link #NO_STATE} for other states. */
   int startStateOfCommit(int state) {
     return hasSnapshots && isCommitState(state) && graph.isTransaction(node(state))
         ? state - 1
-        : NONE;
+        : NO_STATE;
   }
 
   /**
    * The state of the node {@code source} from which the edge leads to {@code state}: the inverse of
-   * {@link #targetState}. Prefers the commit state; {@link #NONE} if neither state fits.
+   * {@link #targetState}. Prefers the commit state; {@link #NO_STATE} if neither state fits.
    */
   int sourceState(int state, int edge, int source) {
     if (!hasSnapshots) {
-      return targetState(source, edge) == state ? source : NONE;
+      return targetState(source, edge) == state ? source : NO_STATE;
     }
     if (targetState(commitState(source), edge) == state) {
       return commitState(source);
     }
-    return targetState(startState(source), edge) == state ? startState(source) : NONE;
+    return targetState(startState(source), edge) == state ? startState(source) : NO_STATE;
   }
 }

@@ -82,7 +82,7 @@ public final class InitialTopologicalOrder {
   }
 
   private void enter(int state) {
-    if (state != FilteredDependencyGraph.NONE && !seen[state]) {
+    if (state != FilteredDependencyGraph.NO_STATE && !seen[state]) {
       seen[state] = true;
       nextEdgeByState[state] = incomingEdges.start(view.node(state));
       path[depth++] = state;

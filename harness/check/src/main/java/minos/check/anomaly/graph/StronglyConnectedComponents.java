@@ -73,7 +73,7 @@ public final class StronglyConnectedComponents {
         continue;
       }
       int next = view.targetState(state, nextEdge[state]++);
-      if (next == FilteredDependencyGraph.NONE) {
+      if (next == FilteredDependencyGraph.NO_STATE) {
         continue;
       }
       if (index[next] == UNSEEN) {

@@ -94,7 +94,7 @@ public final class CommitOrderCheck {
     lastCommitByKey = new int[transactions.keyCount()];
     isReplayed = new boolean[size];
     firstUnseenCommit = new int[size];
-    byCompletion = transactions.byCompletion();
+    byCompletion = transactions.committedInCompletionOrder();
     // Each of these two arrays is empty unless the isolation requires its order.
     completedBefore = new int[isolation.order() == Order.REALTIME ? size : 0];
     previousInProcess = new int[isolation.order() == Order.SESSION ? size : 0];

@@ -186,7 +186,7 @@ final class DynamicTopologicalOrder {
   /** Returns the new size of the stack. */
   private int pushIfUnvisited(
       int next, int predecessor, @Nullable Edge addedEdge, int maxPosition, int stackSize) {
-    if (next == FilteredDependencyGraph.NONE
+    if (next == FilteredDependencyGraph.NO_STATE
         || visitedInSearch[next] == searchId
         || positions[next] > maxPosition) {
       return stackSize;

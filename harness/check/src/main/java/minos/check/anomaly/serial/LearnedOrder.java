@@ -49,7 +49,7 @@ final class LearnedOrder {
    *
    * @param positions the position of each transaction; negative if unplaced
    */
-  int blocker(int transaction, int[] positions) {
+  int unplacedPredecessor(int transaction, int[] positions) {
     if (!predecessors.isEmpty()) {
       for (int predecessor : predecessors.getOrDefault(transaction, Set.of())) {
         if (positions[predecessor] < 0) {
@@ -66,7 +66,7 @@ final class LearnedOrder {
    * @param alternative a placed transaction to move after the waiting transaction; negative if none
    * @param position the alternative's position in the order
    */
-  void propose(int transaction, int blocker, int alternative, int position) {
+  void proposeReordering(int transaction, int blocker, int alternative, int position) {
     boolean isBlockedByConstraint =
         predecessors.getOrDefault(transaction, Set.of()).contains(blocker);
     if (isBlockedByConstraint) {

@@ -82,7 +82,7 @@ public final class SerialOrderSearch {
 
   private SerialOrderSearch(Transactions transactions) {
     this.transactions = transactions;
-    byCompletion = transactions.byCompletion();
+    byCompletion = transactions.committedInCompletionOrder();
     positions = new int[transactions.size()];
     Arrays.fill(positions, UNPLACED);
     isOnStack = new boolean[transactions.size()];
@@ -142,7 +142,7 @@ public final class SerialOrderSearch {
     push(completedTxn);
     while (stackSize > 0) {
       int transaction = blockerStack[stackSize - 1];
-      int blocker = constraints.blocker(transaction, positions);
+      int blocker = constraints.unplacedPredecessor(transaction, positions);
       if (blocker < 0) {
         blocker = store.blocker(transaction, now);
       }
@@ -184,7 +184,7 @@ public final class SerialOrderSearch {
   private boolean tryBacktrack() {
     for (int at = startOfCycle(); at < stackSize - 1; at++) {
       int alternative = store.alternative(blockerStack[at], blockerStack[at + 1]);
-      constraints.propose(
+      constraints.proposeReordering(
           blockerStack[at],
           blockerStack[at + 1],
           alternative,

@@ -41,7 +41,7 @@ public final class TransactionSteps {
   }
 
   /** Describes the first committed transaction whose completion lacks a step of its invocation. */
-  public Optional<Reason> firstIncomplete() {
+  public Optional<Reason> describeFirstIncompleteTransaction() {
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       int[] invoked =
           columns.isOk(operation) ? parseSteps(columns.argument(operation)) : new int[0];

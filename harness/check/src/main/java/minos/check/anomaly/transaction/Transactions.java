@@ -149,7 +149,7 @@ public final class Transactions {
   }
 
   /** The committed transactions in order of completion. */
-  public int[] byCompletion() {
+  public int[] committedInCompletionOrder() {
     return Indices.sorted(Indices.where(size(), this::isCommitted), this::completedAt);
   }
 

@@ -89,7 +89,7 @@ record CollectionCalls(
    * The index, in a read's result, of the first element whose add had not begun by {@code
    * lastRank}, or {@link #NONE}.
    */
-  int indexOfUnadded(int call, int lastRank) {
+  int indexOfElementNotYetAdded(int call, int lastRank) {
     for (int index = 0; index < readResults[call].length; index++) {
       int[] addCalls = addsByElement[readResults[call][index]];
       if (addCalls.length == 0 || calls.invoked()[addCalls[0]] > lastRank) {
@@ -115,7 +115,7 @@ record CollectionCalls(
   }
 
   /** The reads that returned by {@code lastRank}, but with nil. */
-  int[] readsWithoutResult(int lastRank) {
+  int[] readsOfNil(int lastRank) {
     return Indices.where(
         elementByCall.length,
         call ->
@@ -163,8 +163,8 @@ record CollectionCalls(
   }
 
   /** The contradiction for a read of an element whose add had not begun. */
-  Contradiction unaddedContradiction(int call, int lastRank) {
-    int index = indexOfUnadded(call, lastRank);
+  Contradiction readBeforeAddContradiction(int call, int lastRank) {
+    int index = indexOfElementNotYetAdded(call, lastRank);
     int[] addCalls = addsByElement[readResults[call][index]];
     int lateAdd = addCalls.length == 0 ? SpecializedAlgorithm.NO_CALL : addCalls[0];
 

@@ -61,8 +61,8 @@ public record GrowingCollectionAlgorithm(
   public Optional<Contradiction> contradiction(int lastRank) {
     int[] reads = collectionCalls.readsBySize(lastRank);
     for (int i = 0; i < reads.length; i++) {
-      if (collectionCalls.indexOfUnadded(reads[i], lastRank) != CollectionCalls.NONE) {
-        return Optional.of(collectionCalls.unaddedContradiction(reads[i], lastRank));
+      if (collectionCalls.indexOfElementNotYetAdded(reads[i], lastRank) != CollectionCalls.NONE) {
+        return Optional.of(collectionCalls.readBeforeAddContradiction(reads[i], lastRank));
       }
       if (i > 0 && !isContainedIn(reads[i - 1], reads[i])) {
         return Optional.of(collectionCalls.incompatibleReads(reads[i - 1], reads[i]));
@@ -110,7 +110,7 @@ public record GrowingCollectionAlgorithm(
     int[] order = Indices.sorted(placed.build().toArray(), call -> position[call]);
     int[] withRepeatedAdds = CallSorting.insertByRealTime(calls, order, repeats, firstAdds);
     return CallSorting.insertByRealTime(
-        calls, withRepeatedAdds, collectionCalls.readsWithoutResult(lastRank));
+        calls, withRepeatedAdds, collectionCalls.readsOfNil(lastRank));
   }
 
   private boolean isContainedIn(int shorter, int longer) {

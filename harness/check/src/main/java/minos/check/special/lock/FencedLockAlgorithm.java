@@ -53,13 +53,13 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
    * The calls on a lock.
    *
    * @param role the role of each call
-   * @param token each call's token, as an index into the sorted tokens; {@link #NONE} if it has
+   * @param token each call's token, as an index into the sorted tokens; {@link #NO_TOKEN} if it has
    *     none
    * @param tokenCount the number of tokens
    */
   @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
   record FencedLockCalls(Calls calls, Role[] role, int[] token, int tokenCount) {
-    static final int NONE = SpecializedAlgorithm.NO_CALL;
+    static final int NO_TOKEN = SpecializedAlgorithm.NO_CALL;
 
     enum Role {
       ACQUIRE,
@@ -107,7 +107,7 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
           call ->
               rawTokens[call] instanceof Long value
                   ? Arrays.binarySearch(sortedTokens, value)
-                  : NONE);
+                  : NO_TOKEN);
       return Optional.of(new FencedLockCalls(calls, role, token, sortedTokens.length));
     }
   }

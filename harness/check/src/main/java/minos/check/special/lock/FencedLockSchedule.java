@@ -115,7 +115,7 @@ final class FencedLockSchedule {
   }
 
   private int currentToken() {
-    return tokens.heldTokens[currentHold];
+    return tokens.tokenByHold[currentHold];
   }
 
   private int returned(int call) {
@@ -178,13 +178,13 @@ final class FencedLockSchedule {
     }
     boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
     int heldUntil = at;
-    if (tokens.heldIndex[token] > currentHold) {
+    if (tokens.holdByToken[token] > currentHold) {
       // The token's hold must begin now, and last until the last call with that token has begun.
       heldUntil = Math.max(at, tokens.lastInvocation[token]);
       boolean endsHoldTooEarly = isRelease && heldUntil > at;
       if (endsHoldTooEarly
           || !tryReleasesEarly(at, heldUntil)
-          || !tryAdvanceToHold(tokens.heldIndex[token], at)
+          || !tryAdvanceToHold(tokens.holdByToken[token], at)
           || !tryProcessWhileHeld(at + 1, heldUntil)) {
         return FAILED;
       }
@@ -192,7 +192,7 @@ final class FencedLockSchedule {
     if (!isRelease || linearized.get(call)) {
       return heldUntil;
     }
-    return tokens.heldIndex[token] == currentHold && tryRelease(heldUntil) ? heldUntil : FAILED;
+    return tokens.holdByToken[token] == currentHold && tryRelease(heldUntil) ? heldUntil : FAILED;
   }
 
   /**
@@ -214,7 +214,7 @@ final class FencedLockSchedule {
   private boolean belongsToStartedHold(int call) {
     int token = lockCalls.token()[call];
     return token != NO_TOKEN
-        && tokens.heldIndex[token] <= currentHold
+        && tokens.holdByToken[token] <= currentHold
         && lockCalls.role()[call] != Role.RELEASE;
   }
 
@@ -239,7 +239,7 @@ final class FencedLockSchedule {
 
   /** Completes all earlier holds and starts the target hold; false if that is impossible. */
   private boolean tryAdvanceToHold(int targetHold, int now) {
-    int crashedAcquiresNeeded = tokens.unacquiredCounts[targetHold];
+    int crashedAcquiresNeeded = tokens.crashedAcquiresNeededByHold[targetHold];
     if (crashedAcquiresNeeded > crashedAcquireCount) {
       return false;
     }
@@ -260,11 +260,11 @@ final class FencedLockSchedule {
 
   /** Whether all calls with this hold's token have begun, so that the hold may end. */
   private boolean mayHoldEnd(int hold, int now) {
-    return tokens.lastInvocation[tokens.heldTokens[hold]] <= now;
+    return tokens.lastInvocation[tokens.tokenByHold[hold]] <= now;
   }
 
   private boolean tryAcquireNext(int now) {
-    int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
+    int call = tokens.acquire[tokens.tokenByHold[currentHold + 1]];
     // A token that no completed acquire returned must have gone to a crashed acquire.
     boolean canAcquire =
         call == NO_CALL ? (isRelaxed || !crashedAcquires.isEmpty()) : calls.invoked()[call] <= now;
@@ -354,10 +354,10 @@ final class FencedLockSchedule {
    * tokenless release with a hold that nobody observed would use up fewer crashed acquires.
    */
   private boolean canCompleteNextHold(int now, boolean mayUseCrashedAcquire) {
-    if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {
+    if (currentHold + 1 == tokens.holdCount || !mayHoldEnd(currentHold + 1, now)) {
       return false;
     }
-    int token = tokens.heldTokens[currentHold + 1];
+    int token = tokens.tokenByHold[currentHold + 1];
     boolean hasOwnRelease = tokens.release[token] != NO_CALL && !isCrashed(tokens.release[token]);
     return isRelaxed
         || tokens.acquire[token] != NO_CALL

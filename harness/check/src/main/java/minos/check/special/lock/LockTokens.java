@@ -34,26 +34,26 @@ final class LockTokens {
 
   /**
    * The tokens that occur in a completed call and so were held, in ascending order; {@link
-   * #heldCount} entries.
+   * #holdCount} entries.
    */
-  final int[] heldTokens;
+  final int[] tokenByHold;
 
-  int heldCount;
+  int holdCount;
 
   /** Entry i counts the tokens in {@code heldTokens[0..i]} that have no completed acquire. */
-  final int[] unacquiredCounts;
+  final int[] crashedAcquiresNeededByHold;
 
-  /** For each token, its index in {@link #heldTokens}. */
-  final int[] heldIndex;
+  /** For each token, its index in {@link #tokenByHold}. */
+  final int[] holdByToken;
 
   private LockTokens(int tokenCount) {
     acquire = new int[tokenCount];
     release = new int[tokenCount];
     lastInvocation = new int[tokenCount];
     reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokenCount).toList();
-    heldTokens = new int[tokenCount];
-    unacquiredCounts = new int[tokenCount];
-    heldIndex = new int[tokenCount];
+    tokenByHold = new int[tokenCount];
+    crashedAcquiresNeededByHold = new int[tokenCount];
+    holdByToken = new int[tokenCount];
     Arrays.fill(acquire, NONE);
     Arrays.fill(release, NONE);
     Arrays.fill(lastInvocation, NONE);
@@ -78,7 +78,7 @@ final class LockTokens {
     Calls calls = lockCalls.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {
       int token = lockCalls.token()[call];
-      if (token == FencedLockCalls.NONE) {
+      if (token == FencedLockCalls.NO_TOKEN) {
         continue;
       }
       boolean hasReturned = calls.returned()[call] <= lastRank;
@@ -109,12 +109,13 @@ final class LockTokens {
   }
 
   private void indexHeldTokens() {
-    for (int token = 0; token < heldTokens.length; token++) {
-      heldIndex[token] = heldCount;
+    for (int token = 0; token < tokenByHold.length; token++) {
+      holdByToken[token] = holdCount;
       if (lastInvocation[token] != NONE) {
-        int unacquiredBefore = heldCount == 0 ? 0 : unacquiredCounts[heldCount - 1];
-        unacquiredCounts[heldCount] = unacquiredBefore + (acquire[token] == NONE ? 1 : 0);
-        heldTokens[heldCount++] = token;
+        int unacquiredBefore = holdCount == 0 ? 0 : crashedAcquiresNeededByHold[holdCount - 1];
+        crashedAcquiresNeededByHold[holdCount] =
+            unacquiredBefore + (acquire[token] == NONE ? 1 : 0);
+        tokenByHold[holdCount++] = token;
       }
     }
   }

@@ -61,17 +61,18 @@ record DiscardableFifoCalls(
   /** The values that were enqueued and dequeued before the cutoff. */
   private int[] takenBefore(int cutoff) {
     return lifetimes.valuesWhere(value ->
-        lifetimes.takeEnded(value) < cutoff
-            && (lifetimes.putEnded(value) < cutoff || lifetimes.putEnded(value) == Calls.NEVER));
+        lifetimes.takeReturnedAt(value) < cutoff
+            && (lifetimes.putReturnedAt(value) < cutoff
+                || lifetimes.putReturnedAt(value) == Calls.NEVER));
   }
 
   /** Returns how many values can no longer be dequeued, since later values have overtaken them. */
   private int overtakenCount(int cutoff) {
     int latestEnqueueOfTaken =
-        IntStream.of(takenBefore(cutoff)).map(lifetimes::putBegan).max().orElse(-1);
+        IntStream.of(takenBefore(cutoff)).map(lifetimes::putInvokedAt).max().orElse(-1);
     int overtakenCount = 0;
     while (overtakenCount < unreturnedValues.length
-        && lifetimes.putEnded(unreturnedValues[overtakenCount]) < latestEnqueueOfTaken) {
+        && lifetimes.putReturnedAt(unreturnedValues[overtakenCount]) < latestEnqueueOfTaken) {
       overtakenCount++;
     }
     return overtakenCount;
@@ -84,7 +85,8 @@ record DiscardableFifoCalls(
         overtakenCount < crashedDequeues.length
             && calls.invoked()[crashedDequeues[overtakenCount]] < cutoff;
     if (hasSpareDequeue && overtakenCount < unreturnedValues.length) {
-      earlierCutoff = Math.min(earlierCutoff, lifetimes.putEnded(unreturnedValues[overtakenCount]));
+      earlierCutoff =
+          Math.min(earlierCutoff, lifetimes.putReturnedAt(unreturnedValues[overtakenCount]));
     }
     for (int call : lifetimes.emptyTakes()) {
       if (calls.returned()[call] >= earlierCutoff) {

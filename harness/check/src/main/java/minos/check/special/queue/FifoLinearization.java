@@ -73,12 +73,12 @@ final class FifoLinearization {
     int[] queueOrder =
         IntStream.concat(
                 IntStream.of(dequeueOrder(dequeued)),
-                IntStream.of(sorted(neverDequeued, lifetimes::putBegan)))
+                IntStream.of(sorted(neverDequeued, lifetimes::putInvokedAt)))
             .toArray();
     int[] putAt = new int[queueOrder.length];
     int[] takenAt = new int[dequeued.length];
     for (int i = 0; i < queueOrder.length; i++) {
-      lastPutAt = Math.max(lastPutAt, lifetimes.putBegan(queueOrder[i]));
+      lastPutAt = Math.max(lastPutAt, lifetimes.putInvokedAt(queueOrder[i]));
       putAt[i] = lastPutAt;
       if (i < dequeued.length) {
         lastTakeAt =
@@ -107,10 +107,10 @@ final class FifoLinearization {
    * end before its take does, but the order of the takes already implies that.
    */
   private int[] dequeueOrder(int[] values) {
-    int[] byPutStart = sorted(values, lifetimes::putBegan);
+    int[] byPutStart = sorted(values, lifetimes::putInvokedAt);
     int[] byTakeStart = sorted(values, lifetimes::earliestTake);
-    int[] byPutEnd = sorted(values, lifetimes::putEnded);
-    int[] byTakeEnd = sorted(values, lifetimes::takeEnded);
+    int[] byPutEnd = sorted(values, lifetimes::putReturnedAt);
+    int[] byTakeEnd = sorted(values, lifetimes::takeReturnedAt);
     boolean[] done = new boolean[match.valueCalls().putByValue().length];
     boolean[] hasOneCallMarked = new boolean[match.valueCalls().putByValue().length];
     Deque<Integer> ready = new ArrayDeque<>();
@@ -122,11 +122,16 @@ final class FifoLinearization {
     for (int i = 0; i < ordered.length; i++) {
       nextPutEnd = skipDone(byPutEnd, nextPutEnd, done);
       nextTakeEnd = skipDone(byTakeEnd, nextTakeEnd, done);
-      int firstPutEnd = lifetimes.putEnded(byPutEnd[nextPutEnd]);
-      int firstTakeEnd = lifetimes.takeEnded(byTakeEnd[nextTakeEnd]);
+      int firstPutEnd = lifetimes.putReturnedAt(byPutEnd[nextPutEnd]);
+      int firstTakeEnd = lifetimes.takeReturnedAt(byTakeEnd[nextTakeEnd]);
       nextPutStart =
           markReady(
-              byPutStart, nextPutStart, lifetimes::putBegan, firstPutEnd, hasOneCallMarked, ready);
+              byPutStart,
+              nextPutStart,
+              lifetimes::putInvokedAt,
+              firstPutEnd,
+              hasOneCallMarked,
+              ready);
       nextTakeStart =
           markReady(
               byTakeStart,

@@ -42,7 +42,7 @@ record FifoMatch(
   static FifoMatch of(DistinctValueCalls valueCalls, int lastRank) {
     Calls calls = valueCalls.calls();
     ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank);
-    int[] unreturnedValues = Indices.sorted(lifetimes.neverTaken(), lifetimes::putEnded);
+    int[] unreturnedValues = Indices.sorted(lifetimes.neverTaken(), lifetimes::putReturnedAt);
     int[] crashedDequeues =
         Indices.where(
             calls.size(),
@@ -93,7 +93,7 @@ record FifoMatch(
         if (calls.isReturnAt(rank)) {
           valueLeavingLast = dequeuedLater(valueLeavingLast, value);
         } else if (valueLeavingLast != NO_VALUE
-            && lifetimes.takeEnded(value) < lifetimes.takeBegan(valueLeavingLast)) {
+            && lifetimes.takeReturnedAt(value) < lifetimes.takeInvokedAt(valueLeavingLast)) {
           return Optional.of(overtakenContradiction(valueLeavingLast, value));
         }
       }
@@ -103,7 +103,8 @@ record FifoMatch(
 
   /** The value whose dequeue began later; {@code latestSoFar} may be {@link #NO_VALUE}. */
   private int dequeuedLater(int latestSoFar, int value) {
-    return latestSoFar == NO_VALUE || lifetimes.takeBegan(value) > lifetimes.takeBegan(latestSoFar)
+    return latestSoFar == NO_VALUE
+            || lifetimes.takeInvokedAt(value) > lifetimes.takeInvokedAt(latestSoFar)
         ? value
         : latestSoFar;
   }
@@ -113,8 +114,8 @@ record FifoMatch(
    */
   private Contradiction overtakenContradiction(int first, int second) {
     BitSet core = new BitSet();
-    addPresenceEvidence(core, first, lifetimes.takeEnded(second));
-    boolean wasDequeued = lifetimes.takeEnded(first) != Calls.NEVER;
+    addPresenceEvidence(core, first, lifetimes.takeReturnedAt(second));
+    boolean wasDequeued = lifetimes.takeReturnedAt(first) != Calls.NEVER;
     Certificate overtaken =
         new Certificate.Overtaken(
             calls.operation(lifetimes.putCall(second)),
@@ -139,7 +140,7 @@ record FifoMatch(
   /** Adds the calls that show how long a value was in the queue before {@code untilRank}. */
   private void addPresenceEvidence(BitSet core, int value, int untilRank) {
     core.set(lifetimes.putCall(value));
-    if (lifetimes.takeEnded(value) != Calls.NEVER) {
+    if (lifetimes.takeReturnedAt(value) != Calls.NEVER) {
       core.set(lifetimes.takeCall(value));
       return;
     }
@@ -171,7 +172,7 @@ record FifoMatch(
     for (int moment = calls.invoked()[emptyTake]; moment < lifetimes.returnedAt(emptyTake); ) {
       int value = longestStayingValue(moment);
       addPresenceEvidence(core, value, lifetimes.returnedAt(emptyTake));
-      moment = lifetimes.takeBegan(value);
+      moment = lifetimes.takeInvokedAt(value);
     }
     List<Operation> evidence = calls.operations(core);
     core.set(emptyTake);
@@ -194,8 +195,8 @@ record FifoMatch(
   /** The value that is in the queue at a moment and stays longest. */
   private int longestStayingValue(int moment) {
     int[] presentValues =
-        lifetimes.valuesWhere(
-            value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyPresent(value));
+        lifetimes.valuesWhere(value ->
+            lifetimes.putReturnedAt(value) <= moment && lifetimes.isCertainlyPresent(value));
     return IntStream.of(presentValues).reduce(NO_VALUE, this::dequeuedLater);
   }
 }

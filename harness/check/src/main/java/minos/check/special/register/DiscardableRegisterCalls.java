@@ -73,7 +73,7 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
     Arrays.fill(chainByValue, NO_CHAIN);
     for (int i = 0; i < chains.all().size(); i++) {
       int chainIndex = i;
-      chainByValue[chains.all().get(i).head()] = chainIndex;
+      chainByValue[chains.all().get(i).firstValue()] = chainIndex;
       chains
           .casCalls(chains.all().get(i))
           .forEach(cas -> chainByValue[readsFrom.written[cas]] = chainIndex);

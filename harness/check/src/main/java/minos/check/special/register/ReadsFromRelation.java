@@ -36,13 +36,13 @@ final class ReadsFromRelation {
   final int[] writerByValue;
 
   /** For each value, a call that read it, which proves the write. */
-  final int[] provingRead;
+  final int[] provingReadByValue;
 
   /** For each value, the pure read (not a compare-and-set) that returned first. */
-  final int[] firstReader;
+  final int[] firstReturnedReaderByValue;
 
   /** For each value, the pure read that was invoked last. */
-  final int[] lastReader;
+  final int[] lastInvokedReaderByValue;
 
   /** The position of the last event to consider; a call that returns later counts as crashed. */
   int lastRank;
@@ -53,9 +53,9 @@ final class ReadsFromRelation {
     expected = registerCalls.expected();
     written = registerCalls.written();
     initial = registerCalls.initial();
-    provingRead = new int[writerByValue.length];
-    firstReader = new int[writerByValue.length];
-    lastReader = new int[writerByValue.length];
+    provingReadByValue = new int[writerByValue.length];
+    firstReturnedReaderByValue = new int[writerByValue.length];
+    lastInvokedReaderByValue = new int[writerByValue.length];
   }
 
   /**
@@ -84,7 +84,7 @@ final class ReadsFromRelation {
 
   boolean tookEffect(int call) {
     return returnedAt(call) != Calls.NEVER
-        || (written[call] != NO_VALUE && provingRead[written[call]] != NO_CALL);
+        || (written[call] != NO_VALUE && provingReadByValue[written[call]] != NO_CALL);
   }
 
   /** The number of calls invoked up to {@link #lastRank}; calls are in order of invocation. */
@@ -105,9 +105,9 @@ final class ReadsFromRelation {
    */
   Optional<BitSet> indexReadsAndFindInvalid(int newLastRank) {
     lastRank = newLastRank;
-    Arrays.fill(provingRead, NO_CALL);
-    Arrays.fill(firstReader, NO_CALL);
-    Arrays.fill(lastReader, NO_CALL);
+    Arrays.fill(provingReadByValue, NO_CALL);
+    Arrays.fill(firstReturnedReaderByValue, NO_CALL);
+    Arrays.fill(lastInvokedReaderByValue, NO_CALL);
     int invokedCount = invokedCount();
     for (int call = 0; call < invokedCount; call++) {
       if (expected[call] != NO_VALUE && returnedAt(call) != Calls.NEVER) {
@@ -130,15 +130,15 @@ final class ReadsFromRelation {
     while (true) {
       int value = expected[call];
       if (written[call] == NO_VALUE) {
-        int first = firstReader[value];
+        int first = firstReturnedReaderByValue[value];
         if (first == NO_CALL || returnedAt(call) < returnedAt(first)) {
-          firstReader[value] = call;
+          firstReturnedReaderByValue[value] = call;
         }
-        lastReader[value] = call;
+        lastInvokedReaderByValue[value] = call;
       }
-      boolean wasProven = provingRead[value] != NO_CALL;
+      boolean wasProven = provingReadByValue[value] != NO_CALL;
       if (!wasProven) {
-        provingRead[value] = call;
+        provingReadByValue[value] = call;
       }
       int writer = writerByValue[value];
       boolean hasWriteBegun = writer != NO_CALL && writer < invokedCount;
@@ -183,7 +183,7 @@ final class ReadsFromRelation {
     }
     int call = root;
     while (call != NO_CALL && calls.returned()[call] > lastRank) {
-      call = provingRead[written[call]];
+      call = provingReadByValue[written[call]];
       closure.set(call);
     }
   }

@@ -103,7 +103,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
         written,
         columnValueIds,
         initial,
-        registerCalls.initialName());
+        registerCalls.initialValueText());
   }
 
   @Override
@@ -134,13 +134,13 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
 
   private void addChain(RepeatedValueTimeline timeline, int chainIndex) {
     ValueChain chain = chains.all().get(chainIndex);
-    if (chain.head() == readsFrom.initial && registerCalls.initial() == repeated) {
+    if (chain.firstValue() == readsFrom.initial && registerCalls.initial() == repeated) {
       return; // This chain holds only the fresh stand-in for the initial value.
     }
-    int writer = readsFrom.writerByValue[chain.head()];
+    int writer = readsFrom.writerByValue[chain.firstValue()];
     boolean needsRepeated = writer != NO_CALL && registerCalls.expected()[writer] == repeated;
     // A fresh value at the tail stands for the repeated value.
-    boolean endsWithRepeated = chain.tail() >= registerCalls.valueCount();
+    boolean endsWithRepeated = chain.lastValue() >= registerCalls.valueCount();
     int deadline = chain.firstReturn();
     timeline.add(
         new Task(calls.size() + chainIndex, needsRepeated, endsWithRepeated, deadline),
@@ -186,7 +186,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
         linearization.add(tasks[position]);
       } else {
         ValueChain chain = chains.all().get(tasks[position] - calls.size());
-        linearization.addWriteAndReads(readsFrom.writerByValue[chain.head()], chain.head());
+        linearization.addWriteAndReads(
+            readsFrom.writerByValue[chain.firstValue()], chain.firstValue());
         chains
             .casCalls(chain)
             .forEach(call -> linearization.addWriteAndReads(call, readsFrom.written[call]));

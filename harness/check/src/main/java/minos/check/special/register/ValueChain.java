@@ -4,8 +4,8 @@ package minos.check.special.register;
  * A sequence of register values, each replaced by the next one in a compare-and-set. Its calls are
  * those that write or read these values.
  *
- * @param head the first value
- * @param tail the last value
+ * @param firstValue the first value
+ * @param lastValue the last value
  * @param firstReturnedCall the call that returned first; {@code NO_CALL} if the chain begins with
  *     the initial value
  * @param lastInvokedCall the call that was invoked last; {@code NO_CALL} if there is none
@@ -13,8 +13,8 @@ package minos.check.special.register;
  * @param lastInvocation the position of the last invocation, or {@link #BEFORE_ALL}
  */
 record ValueChain(
-    int head,
-    int tail,
+    int firstValue,
+    int lastValue,
     int firstReturnedCall,
     int lastInvokedCall,
     int firstReturn,

@@ -54,8 +54,8 @@ final class ValueChainBuilder {
   /** The compare-and-set calls of a chain, in order. */
   IntStream casCalls(ValueChain chain) {
     return IntStream.iterate(
-            chain.head(),
-            value -> value != chain.tail(),
+            chain.firstValue(),
+            value -> value != chain.lastValue(),
             value -> written[casByExpectedValue[value]])
         .map(value -> casByExpectedValue[value]);
   }
@@ -64,7 +64,7 @@ final class ValueChainBuilder {
    * The register's possible final values. A chain can come last if all calls of other chains began
    * before its first return. Ignores calls of unknown outcome whose value nobody read.
    */
-  BitSet possibleTails() {
+  BitSet possibleFinalValues() {
     int latest = ValueChain.BEFORE_ALL;
     int secondLatest = ValueChain.BEFORE_ALL;
     for (ValueChain chain : chains) {
@@ -75,7 +75,7 @@ final class ValueChainBuilder {
     for (ValueChain chain : chains) {
       int latestOfOthers = chain.lastInvocation() == latest ? secondLatest : latest;
       if (chain.firstReturn() > latestOfOthers || chains.size() == 1) {
-        tails.set(chain.tail());
+        tails.set(chain.lastValue());
       }
     }
     return tails;
@@ -135,7 +135,7 @@ final class ValueChainBuilder {
       if (writer != NO_CALL && readsFrom.returnedAt(writer) < invokedAt(lastToBegin)) {
         return Optional.of(readsFrom.withDependencies(lastToBegin, writer));
       }
-      int reader = readsFrom.firstReader[value];
+      int reader = readsFrom.firstReturnedReaderByValue[value];
       if (reader != NO_CALL
           && lastToBegin != NO_CALL
           && readsFrom.returnedAt(reader) < invokedAt(lastToBegin)) {
@@ -145,7 +145,7 @@ final class ValueChainBuilder {
         firstToReturn = firstReturned(firstToReturn, writer);
         firstToReturn = firstReturned(firstToReturn, reader);
       }
-      lastToBegin = lastInvoked(lastToBegin, readsFrom.lastReader[value]);
+      lastToBegin = lastInvoked(lastToBegin, readsFrom.lastInvokedReaderByValue[value]);
       if (casByExpectedValue[value] == NO_CALL) {
         break;
       }

@@ -117,7 +117,7 @@ public final class ZoneCheck {
             readsFrom.writerByValue.length,
             readsFrom.lastRank);
     for (ValueChain chain : chains.all()) {
-      int head = chain.head();
+      int head = chain.firstValue();
       linearization.startChain(chain.firstReturn(), chain.lastInvocation());
       linearization.addWriteAndReads(
           head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writerByValue[head],
@@ -156,7 +156,7 @@ public final class ZoneCheck {
 
   /** The register's possible final values; requires that there is no contradiction. */
   public BitSet possibleFinalValues() {
-    return chains.possibleTails();
+    return chains.possibleFinalValues();
   }
 
   /**
@@ -194,6 +194,6 @@ public final class ZoneCheck {
     // returnedAt is also NEVER for a call that returns only after the checked prefix.
     boolean isOpen = readsFrom.returnedAt(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
     boolean writes = value != RegisterTransitions.ANY;
-    return writes && isOpen && readsFrom.provingRead[value] == NONE;
+    return writes && isOpen && readsFrom.provingReadByValue[value] == NONE;
   }
 }

@@ -64,7 +64,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
 
   /** The event by which all calls of a contradiction have returned, but no later than the limit. */
   private OptionalInt lastReturn(BitSet core, int limit) {
-    return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, limit));
+    return OptionalInt.of(FirstContradictionFinder.lastReturnRank(calls, core, limit));
   }
 
   private BitSet shrinkCore(BitSet core, int violatingCall, SearchBudget budget) {
@@ -75,7 +75,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     int violatingCallInSubset = core.get(0, violatingCall).cardinality();
     BitSet kept =
         ContradictionShrinker.findCore(
-            calls.subset(core).reranked(), register, violatingCallInSubset, budget);
+            calls.subset(core).withEventsRenumbered(), register, violatingCallInSubset, budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(subsetIndex -> smaller.set(callBySubsetIndex[subsetIndex]));
     return smaller;

@@ -69,10 +69,10 @@ final class CrashedTakeMatcher {
   boolean tightenDeadline(int[] blocking, int event) {
     int lastTakenValue = ValueLifetimes.NONE;
     for (int value : blocking) {
-      boolean lacksCompletedTake = lifetimes.takeEnded(value) == Calls.NEVER;
+      boolean lacksCompletedTake = lifetimes.takeReturnedAt(value) == Calls.NEVER;
       if (lacksCompletedTake
           && (lastTakenValue == ValueLifetimes.NONE
-              || lifetimes.takeBegan(value) > lifetimes.takeBegan(lastTakenValue))) {
+              || lifetimes.takeInvokedAt(value) > lifetimes.takeInvokedAt(lastTakenValue))) {
         lastTakenValue = value;
       }
     }
@@ -80,7 +80,7 @@ final class CrashedTakeMatcher {
       return false;
     }
     // The new deadline precedes the take that the value has now, so it must get an earlier take.
-    deadlines[lastTakenValue] = Math.min(event, lifetimes.takeBegan(lastTakenValue) - 1);
+    deadlines[lastTakenValue] = Math.min(event, lifetimes.takeInvokedAt(lastTakenValue) - 1);
     unreturnedValues = Indices.sorted(unreturnedValues, value -> deadlines[value]);
     return true;
   }

@@ -119,7 +119,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     int[] values =
         IntStream.of(valuesByPriority)
             .filter(value ->
-                lifetimes.putBegan(value) < lifetimes.endMoment()
+                lifetimes.putInvokedAt(value) < lifetimes.endMoment()
                     && lifetimes.hasCompletedCall(value))
             .filter(value -> includesAll || lifetimes.takeCall(value) != NO_CALL)
             .toArray();
@@ -172,11 +172,11 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     }
     for (int i = valuesByPriority.length - 1; i >= 0; i--) {
       int value = valuesByPriority[i];
-      boolean hasPutBegun = lifetimes.putBegan(value) < lifetimes.endMoment();
-      if (hasPutBegun && lifetimes.takeEnded(value) != Calls.NEVER) {
-        dequeueReturns.add(lifetimes.earliestTake(value), lifetimes.takeEnded(value));
-      } else if (hasPutBegun && lifetimes.putEnded(value) != Calls.NEVER) {
-        deadlines[value] = dequeueReturns.minimumFrom(lifetimes.putEnded(value));
+      boolean hasPutBegun = lifetimes.putInvokedAt(value) < lifetimes.endMoment();
+      if (hasPutBegun && lifetimes.takeReturnedAt(value) != Calls.NEVER) {
+        dequeueReturns.add(lifetimes.earliestTake(value), lifetimes.takeReturnedAt(value));
+      } else if (hasPutBegun && lifetimes.putReturnedAt(value) != Calls.NEVER) {
+        deadlines[value] = dequeueReturns.minimumFrom(lifetimes.putReturnedAt(value));
       }
     }
     return new CrashedTakeMatcher(lifetimes, calls(), crashedTakes, deadlines);
@@ -192,7 +192,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     PriorityQueueSchedule schedule = schedule(lifetimes, includeUnknownTakes);
     int blockedValue = schedule.scheduleUntilBlocked();
     if (blockedValue != NO_VALUE) {
-      int returned = lifetimes.takeEnded(blockedValue);
+      int returned = lifetimes.takeReturnedAt(blockedValue);
       return OrderAttempt.failed(
           schedule.blockingValues(schedule.earliestDequeue(blockedValue), returned), returned);
     }

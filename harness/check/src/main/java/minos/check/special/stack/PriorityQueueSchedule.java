@@ -60,11 +60,11 @@ final class PriorityQueueSchedule {
     for (; scheduledCount < valuesByPriority.length; scheduledCount++) {
       int value = valuesByPriority[scheduledCount];
       int emptyMoment = firstEmptyMoment(earliestDequeue(value));
-      if (emptyMoment >= lifetimes.takeEnded(value)) {
+      if (emptyMoment >= lifetimes.takeReturnedAt(value)) {
         return value;
       }
       dequeuedAt[value] = emptyMoment;
-      markNonEmpty(lifetimes.putEnded(value), emptyMoment);
+      markNonEmpty(lifetimes.putReturnedAt(value), emptyMoment);
     }
     return NONE;
   }
@@ -99,7 +99,7 @@ final class PriorityQueueSchedule {
    */
   int[] minimalCover(int from, int to) {
     int[] scheduled = Arrays.copyOf(valuesByPriority, scheduledCount);
-    return lifetimes.minimalCover(Indices.sorted(scheduled, lifetimes::putEnded), from, to);
+    return lifetimes.minimalCover(Indices.sorted(scheduled, lifetimes::putReturnedAt), from, to);
   }
 
   /**
@@ -132,7 +132,7 @@ final class PriorityQueueSchedule {
     int blockerRank = NONE;
     for (int rank = 0; rank < rankLimit; rank++) {
       int value = valuesByPriority[rank];
-      boolean isPresent = lifetimes.putEnded(value) <= moment && dequeuedAt[value] > moment;
+      boolean isPresent = lifetimes.putReturnedAt(value) <= moment && dequeuedAt[value] > moment;
       if (isPresent
           && (blockerRank == NONE
               || dequeuedAt[value] > dequeuedAt[valuesByPriority[blockerRank]])) {
@@ -146,12 +146,12 @@ final class PriorityQueueSchedule {
   void addTo(CallOrderBuilder builder) {
     for (int value : valuesByPriority) {
       int dequeueMoment = dequeuedAt[value];
-      boolean isDequeuedDuringItsPut = dequeueMoment < lifetimes.putEnded(value);
+      boolean isDequeuedDuringItsPut = dequeueMoment < lifetimes.putReturnedAt(value);
       if (isDequeuedDuringItsPut) {
         builder.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeueMoment);
         continue;
       }
-      builder.addPut(lifetimes.putCall(value), lifetimes.putEnded(value) - 1);
+      builder.addPut(lifetimes.putCall(value), lifetimes.putReturnedAt(value) - 1);
       if (dequeueMoment < endMoment) {
         builder.addTake(lifetimes.takeCall(value), dequeueMoment);
       }

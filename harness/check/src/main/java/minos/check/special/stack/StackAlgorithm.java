@@ -110,16 +110,18 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
       emptyPopReturns.add(calls().invoked()[pop], calls().returned()[pop]);
     }
     SuffixMinimum deeperPopReturns = new SuffixMinimum(lifetimes.endMoment());
-    int[] poppedValues = lifetimes.valuesWhere(value -> lifetimes.takeEnded(value) != Calls.NEVER);
-    int[] byPushReturn = Indices.sorted(poppedValues, lifetimes::putEnded);
+    int[] poppedValues =
+        lifetimes.valuesWhere(value -> lifetimes.takeReturnedAt(value) != Calls.NEVER);
+    int[] byPushReturn = Indices.sorted(poppedValues, lifetimes::putReturnedAt);
     int next = 0;
-    for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putBegan)) {
+    for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putInvokedAt)) {
       while (next < byPushReturn.length
-          && lifetimes.putEnded(byPushReturn[next]) < lifetimes.putBegan(value)) {
+          && lifetimes.putReturnedAt(byPushReturn[next]) < lifetimes.putInvokedAt(value)) {
         int deeperValue = byPushReturn[next++];
-        deeperPopReturns.add(lifetimes.takeBegan(deeperValue), lifetimes.takeEnded(deeperValue));
+        deeperPopReturns.add(
+            lifetimes.takeInvokedAt(deeperValue), lifetimes.takeReturnedAt(deeperValue));
       }
-      int pushEnded = lifetimes.putEnded(value);
+      int pushEnded = lifetimes.putReturnedAt(value);
       deadlines[value] =
           Math.min(emptyPopReturns.minimumFrom(pushEnded), deeperPopReturns.minimumFrom(pushEnded));
     }

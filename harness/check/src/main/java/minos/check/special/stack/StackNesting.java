@@ -63,7 +63,7 @@ final class StackNesting {
    */
   StackNesting(ValueLifetimes lifetimes, int[] values, int valueCount) {
     this.lifetimes = lifetimes;
-    this.values = Indices.sorted(values, lifetimes::putEnded);
+    this.values = Indices.sorted(values, lifetimes::putReturnedAt);
     presentCounts = new CoverageTree(lifetimes.presentCountsByMoment(values));
     candidates = new int[values.length];
     order = new int[values.length];
@@ -73,7 +73,7 @@ final class StackNesting {
 
   /** The earliest moment at which the value can have been popped. */
   private int earliestPop(int value) {
-    return Math.min(lifetimes.endMoment(), lifetimes.takeBegan(value));
+    return Math.min(lifetimes.endMoment(), lifetimes.takeInvokedAt(value));
   }
 
   /**
@@ -86,14 +86,14 @@ final class StackNesting {
 
   /** Nests all values; returns false if some cannot be nested. */
   boolean tryNest() {
-    int[] byInvocation = Indices.sorted(values, lifetimes::putBegan);
+    int[] byInvocation = Indices.sorted(values, lifetimes::putInvokedAt);
     int next = 0;
     for (int earliestValue : values) {
       // Peel bottom values off the interval that begins at this value, until this value is nested.
       while (!nested.get(earliestValue)) {
-        int from = lifetimes.putEnded(earliestValue);
+        int from = lifetimes.putReturnedAt(earliestValue);
         int to = presentCounts.firstUncovered(from);
-        while (next < byInvocation.length && lifetimes.putBegan(byInvocation[next]) < from) {
+        while (next < byInvocation.length && lifetimes.putInvokedAt(byInvocation[next]) < from) {
           candidates[candidateCount++] = byInvocation[next++];
         }
         int bottom = removeBottom(to);
@@ -101,7 +101,7 @@ final class StackNesting {
           failedInterval = Optional.of(new Interval(from, to));
           return false;
         }
-        presentCounts.remove(lifetimes.putEnded(bottom), earliestPop(bottom));
+        presentCounts.remove(lifetimes.putReturnedAt(bottom), earliestPop(bottom));
         nested.set(bottom);
         order[nestedCount++] = bottom;
         pushedAt[bottom] = from - 1;
@@ -119,10 +119,12 @@ final class StackNesting {
     int bestIndex = NOT_FOUND;
     for (int i = 0; i < candidateCount; i++) {
       int value = candidates[i];
-      boolean canBeBottom = lifetimes.putEnded(value) < to && lifetimes.takeEnded(value) > to;
+      boolean canBeBottom =
+          lifetimes.putReturnedAt(value) < to && lifetimes.takeReturnedAt(value) > to;
       if (canBeBottom
           && (bestIndex == NOT_FOUND
-              || lifetimes.takeEnded(value) > lifetimes.takeEnded(candidates[bestIndex]))) {
+              || lifetimes.takeReturnedAt(value)
+                  > lifetimes.takeReturnedAt(candidates[bestIndex]))) {
         bestIndex = i;
       }
     }
@@ -154,10 +156,11 @@ final class StackNesting {
   }
 
   private boolean hasBottom(int[] chain) {
-    int from = lifetimes.putEnded(chain[0]);
+    int from = lifetimes.putReturnedAt(chain[0]);
     int to = earliestPop(chain[chain.length - 1]);
     return IntStream.of(chain)
-        .anyMatch(value -> lifetimes.putBegan(value) < from && lifetimes.takeEnded(value) > to);
+        .anyMatch(
+            value -> lifetimes.putInvokedAt(value) < from && lifetimes.takeReturnedAt(value) > to);
   }
 
   /** The fewest values that keep the stack non-empty in {@code [from, to)}. */

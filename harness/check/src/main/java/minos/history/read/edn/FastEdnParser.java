@@ -38,7 +38,7 @@ final class FastEdnParser {
   /** Parses an op; consumes nothing if the slow parser is needed. */
   Outcome parse(TextInput in) throws IOException {
     in.exposeBufferTo(scanner);
-    Outcome outcome = valueReader.finishOp(parseFields());
+    Outcome outcome = valueReader.commitKeywordCount(parseFields());
     if (outcome != Outcome.NEEDS_SLOW_PARSER) {
       in.advanceTo(scanner.position);
     }
@@ -68,7 +68,7 @@ final class FastEdnParser {
         case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readUnsigned();
         case FastScanner.PROCESS -> process = readUnsigned();
         case FastScanner.TYPE -> type = valueReader.readType();
-        case FastScanner.F -> f = valueReader.readName();
+        case FastScanner.F -> f = valueReader.readKeywordId();
         case FastScanner.KEY -> key = valueReader.readValue();
         case FastScanner.VALUE -> value = valueReader.readValue();
         default -> scanner.canParseFast = false;
@@ -76,7 +76,8 @@ final class FastEdnParser {
       valueReader.skipBlanks();
     }
     scanner.expect('}');
-    boolean hasRequiredFields = (seenFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
+    boolean hasRequiredFields =
+        (seenFields & FastScanner.REQUIRED_FIELDS) == FastScanner.REQUIRED_FIELDS;
     if (!scanner.canParseFast || !hasRequiredFields || process > Integer.MAX_VALUE) {
       return Outcome.NEEDS_SLOW_PARSER;
     }

@@ -49,7 +49,7 @@ public final class FastEdnValueReader {
   }
 
   /** Adds the op's keyword count to the total, unless the slow parser will reread the op. */
-  public Outcome finishOp(Outcome outcome) {
+  public Outcome commitKeywordCount(Outcome outcome) {
     converter.keywordCount += outcome == Outcome.NEEDS_SLOW_PARSER ? 0 : keywordCount;
     keywordCount = 0;
     return outcome;
@@ -63,7 +63,7 @@ public final class FastEdnValueReader {
   }
 
   /** Reads a keyword as a value id. */
-  public int readName() {
+  public int readKeywordId() {
     in.expect(':');
     int start = in.position;
     while (in.position < in.end && isKeywordChar(in.bytes[in.position])) {
@@ -122,7 +122,7 @@ public final class FastEdnValueReader {
   private int readKeyword(int depthLeft) {
     boolean isInList = depthLeft < FastScanner.DEPTH_MAX;
     in.canParseFast &= isInList;
-    int valueId = readName();
+    int valueId = readKeywordId();
     in.canParseFast &=
         valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ true);
     keywordCount++;

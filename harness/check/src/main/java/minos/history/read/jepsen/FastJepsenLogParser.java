@@ -36,7 +36,7 @@ final class FastJepsenLogParser {
     valueReader.skipBlanks();
     Op.Type type = valueReader.readType();
     valueReader.skipBlanks();
-    int operationNameId = valueReader.readName();
+    int operationNameId = valueReader.readKeywordId();
     valueReader.skipBlanks();
     int valueId = valueReader.readValue();
     valueReader.skipBlanks();
@@ -44,10 +44,10 @@ final class FastJepsenLogParser {
     boolean needsSlowParser =
         !scanner.canParseFast || scanner.position != scanner.end || process > Integer.MAX_VALUE;
     if (needsSlowParser) {
-      return valueReader.finishOp(Outcome.NEEDS_SLOW_PARSER);
+      return valueReader.commitKeywordCount(Outcome.NEEDS_SLOW_PARSER);
     }
     long index = assembler.numbering().nextIndex();
-    return valueReader.finishOp(
+    return valueReader.commitKeywordCount(
         assembler.add(
             index,
             time,

@@ -86,7 +86,7 @@ final class FastJsonParser {
     } while (scanner.canParseFast && readCommaOrClose());
     boolean isComplete =
         scanner.position == scanner.end
-            && (presentFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
+            && (presentFields & FastScanner.REQUIRED_FIELDS) == FastScanner.REQUIRED_FIELDS;
     if (!scanner.canParseFast || !isComplete || process > Integer.MAX_VALUE) {
       return Outcome.NEEDS_SLOW_PARSER;
     }

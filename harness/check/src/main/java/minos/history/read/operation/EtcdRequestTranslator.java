@@ -24,7 +24,7 @@ final class EtcdRequestTranslator {
   private static final int FNV_OFFSET = 0x811c9dc5;
   private static final int FNV_PRIME = 0x01000193;
 
-  private int historicalReads;
+  private int historicalReadCount;
 
   /** Whether the input of an operation is a request to etcd. */
   static boolean isRequest(@Nullable Object input) {
@@ -34,8 +34,8 @@ final class EtcdRequestTranslator {
   }
 
   /** The number of reads at an earlier revision; their results are not checked. */
-  int historicalReads() {
-    return historicalReads;
+  int historicalReadCount() {
+    return historicalReadCount;
   }
 
   /** Returns the operation; empty if it neither reads nor writes. */
@@ -54,7 +54,7 @@ final class EtcdRequestTranslator {
     return switch (String.valueOf(request.get("Type"))) {
       case "range" -> {
         Map<String, @Nullable Object> range = range(asMap(request.get("Range")));
-        historicalReads += range.containsKey("at") ? 1 : 0;
+        historicalReadCount += range.containsKey("at") ? 1 : 0;
         boolean keysOnly = isTrue(asMap(request.get("Range")).get("KeysOnly"));
         Map<String, @Nullable Object> result = rangeResult(asMap(response.get("Range")), keysOnly);
         result.put("revision", revision);

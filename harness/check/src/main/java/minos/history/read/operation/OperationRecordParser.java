@@ -85,10 +85,10 @@ public final class OperationRecordParser {
           "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
               .formatted(errorCount, TextExcerpt.of(firstError)));
     }
-    if (etcdTranslator.historicalReads() > 0) {
+    if (etcdTranslator.historicalReadCount() > 0) {
       problems.warn(
           "%,d reads of an earlier revision: only the current revision in their results is checked"
-              .formatted(etcdTranslator.historicalReads()));
+              .formatted(etcdTranslator.historicalReadCount()));
     }
   }
 

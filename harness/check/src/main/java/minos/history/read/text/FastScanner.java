@@ -25,7 +25,7 @@ public final class FastScanner {
   public static final int F = 16;
   public static final int KEY = 32;
   public static final int VALUE = 64;
-  public static final int REQUIRED = PROCESS | TYPE | F;
+  public static final int REQUIRED_FIELDS = PROCESS | TYPE | F;
 
   private static final int DIGITS_MAX = 18;
   private static final int INITIAL_CAPACITY = 64;

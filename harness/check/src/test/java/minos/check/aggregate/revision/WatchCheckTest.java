@@ -89,7 +89,7 @@ class WatchCheckTest {
     assertEquals(
         Set.of("progress that goes back", "a revision that goes back"),
         Verdicts.counterexamples(verdict)
-            .map(it -> it.certificate().rule())
+            .map(it -> it.certificate().anomalyName())
             .collect(Collectors.toSet()));
   }
 

@@ -16,7 +16,7 @@ import minos.time.RealTime;
  * descriptor. While no fault is active, repeated calls skip the {@code /proc} lookups, which
  * dominate the cost of intercepting one. Guarded by the lock of the {@link Supervisor}.
  */
-final class RepeatedCalls {
+final class DecodedCallCache {
   /**
    * The cache lifetime. A cached sync is recorded only when the cache is cleared, so data written
    * up to this long after the sync may count as synced.
@@ -41,7 +41,7 @@ final class RepeatedCalls {
    *     cached sync, in case no further call arrives: writes that Minos does not intercept would
    *     otherwise keep growing the file, and count as synced
    */
-  RepeatedCalls(Runnable onExpiry) {
+  DecodedCallCache(Runnable onExpiry) {
     this.onExpiry = onExpiry;
   }
 
