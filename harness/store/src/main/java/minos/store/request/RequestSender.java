@@ -125,17 +125,24 @@ public final class RequestSender implements AutoCloseable {
     if (description.mayChangeState()) {
       isComplete = serverStaysUp(answer.maybeTruncatedUri().orElseThrow());
     } else {
-      // Follow redirects again: a redirect says nothing about the server that gave the answer.
       ExchangeLog unusedLog = new ExchangeLog(/* lengthMax= */ 0);
       RequestResult secondRead =
           sendOnce(description.request(), placeholders, timeout, followsRedirect, unusedLog);
       isComplete =
           secondRead instanceof RequestResult.Answer secondAnswer
-              && (!isReadWithoutOutput || description.isOkOrAbsent(secondAnswer));
+              && (isReadWithoutOutput
+                  ? description.isOkOrAbsent(secondAnswer)
+                  : isFirstServerUp(answer, secondAnswer));
     }
     return isComplete
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
+  }
+
+  /** After redirects, the second answer may come from another server, such as a new leader. */
+  private static boolean isFirstServerUp(RequestResult.Answer first, RequestResult.Answer second) {
+    return second.maybeTruncatedUri().equals(first.maybeTruncatedUri())
+        || serverStaysUp(first.maybeTruncatedUri().orElseThrow());
   }
 
   private static boolean serverStaysUp(URI server) {

@@ -86,7 +86,9 @@ class RequestSenderTest {
         ServerSocket leader = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       String redirect = "HTTP/1.0 302 Found\r\nLocation: " + urlOf(leader) + "\r\n\r\n";
-      Reaction redirects = (client, server) -> answerAndClose(client, redirect);
+      String noLeader = "HTTP/1.0 503 No leader\r\n\r\n";
+      Reaction redirects =
+          (client, server) -> answerAndClose(client, leader.isClosed() ? noLeader : redirect);
       Reaction dies =
           (client, server) -> {
             server.close();
