@@ -95,16 +95,16 @@ class NoSilentGuessTest {
         .assertIs(code, said);
   }
 
-  @ParameterizedTest(name = "key {0}: {1}")
-  @CsvSource({"unwritten, 0", "written, 1"})
-  void in_a_read_whose_output_is_only_a_success_flag(String key, int code) throws IOException {
+  @ParameterizedTest(name = "key {0}, {1}: {2}")
+  @CsvSource({"unwritten, Ok, 0", "unwritten, Found, 0", "written, Ok, 1"})
+  void in_a_read_whose_output_is_only_a_flag(String key, String flag, int code) throws IOException {
     check(
             null,
             """
             {"ClientId":0,"Input":{"Op":"put","Key":"written","Value":"x"},"Call":1,"Output":{"Ok":true},"Return":2}
-            {"ClientId":0,"Input":{"Op":"get","Key":"%s"},"Call":3,"Output":{"Ok":true},"Return":4}
+            {"ClientId":0,"Input":{"Op":"get","Key":"%s"},"Call":3,"Output":{"%s":true},"Return":4}
             """
-                .formatted(key))
+                .formatted(key, flag))
         .assertIs(code, "2 ok");
   }
 
@@ -261,6 +261,19 @@ class NoSilentGuessTest {
   void in_a_lock_that_answers_false() throws IOException {
     check(null, CheckedText.edn("0 acquire nil > ok true; 1 acquire nil > ok false; 0 release nil"))
         .assertIs(0, "an acquire that is ok and returned false counts as failed");
+  }
+
+  @Test
+  void in_EDN_whose_fields_and_types_have_other_names() throws IOException {
+    check(
+            "--fields type=status,f=type,ok=done",
+            """
+            {:process 0 :status :invoke :type :write :value 1}
+            {:process 0 :status :done :type :write :value 1}
+            {:process 1 :status :invoke :type :read :value nil}
+            {:process 1 :status :done :type :read :value 1}
+            """)
+        .assertIs(0, "2 ok");
   }
 
   @ParameterizedTest

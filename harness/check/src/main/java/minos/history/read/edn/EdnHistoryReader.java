@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import minos.history.IndependentTuples;
 import minos.history.Op;
@@ -174,18 +175,23 @@ public final class EdnHistoryReader {
       return map;
     }
     Map<Object, @Nullable Object> renamed = new LinkedHashMap<>(map);
+    // Added last, since a standard name may also be another field's custom name, as in f=type.
+    Map<Object, @Nullable Object> standardFields = new LinkedHashMap<>();
     for (String field : STANDARD_FIELDS) {
       String customName = names.customNames().get(field);
       if (customName != null && map.containsKey(new Word(customName))) {
-        renamed.put(new Word(field), renamed.remove(new Word(customName)));
+        standardFields.put(new Word(field), map.get(new Word(customName)));
+        renamed.remove(new Word(customName));
       }
     }
+    renamed.putAll(standardFields);
     return renamed;
   }
 
   /** Which kind of event the history loses if this invalid form is skipped. */
-  private static MissingEventKind missingEventKind(@Nullable Object form) {
-    if (!(form instanceof Map<?, ?> map) || !map.containsKey(new Word("process"))) {
+  private MissingEventKind missingEventKind(@Nullable Object form) {
+    Map<?, ?> map = form instanceof Map<?, ?> fields ? withStandardNames(fields) : Map.of();
+    if (!map.containsKey(new Word("process"))) {
       return MissingEventKind.NOTHING;
     }
     try {
@@ -285,8 +291,14 @@ public final class EdnHistoryReader {
     throw unexpected("process", value, "a non-negative integer or :nemesis");
   }
 
-  private static Op.Type type(@Nullable Object value) {
+  private Op.Type type(@Nullable Object value) {
     String name = value instanceof Word word ? word.name() : String.valueOf(value);
+    if (names.customNames().containsValue(name)) {
+      Optional<Op.Type> customType = names.parseType(name);
+      if (customType.isPresent()) {
+        return customType.get();
+      }
+    }
     return switch (name) {
       case "invoke", "ok", "fail", "info" -> Op.Type.valueOf(name.toUpperCase(Locale.ROOT));
       default -> throw unexpected("type", value, ":invoke, :ok, :fail or :info");

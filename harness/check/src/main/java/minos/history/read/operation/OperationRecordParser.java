@@ -227,7 +227,7 @@ public final class OperationRecordParser {
       return argument;
     }
     // Go may omit an empty value, so a read with the output {"Ok": true} has found nothing.
-    boolean isEmptyRead = isRead(f) && RecordedOutput.isOnlySuccessFlag(knownFields.get("output"));
+    boolean isEmptyRead = isRead(f) && RecordedOutput.isOnlyFlag(knownFields.get("output"));
     return isEmptyRead ? null : output.result();
   }
 

@@ -46,14 +46,17 @@ record RecordedOutput(
     return SUCCESS_FIELDS.contains(field.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether an output has no other field than its success flag, such as {@code {"Ok": true}}. */
-  static boolean isOnlySuccessFlag(@Nullable Object output) {
+  /** Whether an output is a single flag, such as {@code {"Ok": true}}. */
+  static boolean isOnlyFlag(@Nullable Object output) {
     return output instanceof Map<?, ?> fields
         && fields.size() == 1
         && fields.entrySet().stream()
             .allMatch(field ->
-                isSuccessFlag(String.valueOf(field.getKey()))
-                    && field.getValue() instanceof Boolean);
+                isFlagName(String.valueOf(field.getKey())) && field.getValue() instanceof Boolean);
+  }
+
+  private static boolean isFlagName(String field) {
+    return isOutcomeField(field) || PRESENCE_FIELDS.contains(field.toLowerCase(Locale.ROOT));
   }
 
   /**
