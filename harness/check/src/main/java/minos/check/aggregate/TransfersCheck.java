@@ -134,10 +134,13 @@ final class TransfersCheck {
             finalReads,
             Comparator.<Integer>comparingLong(it -> balance(it, account)).thenComparing(it -> it));
     int lastFinalRead = Collections.max(finalReads);
-    List<Integer> acknowledged =
+    List<Integer> acknowledgedBeforeRead =
         deposits.stream()
             .filter(it ->
                 history.isOk(it) && history.completedAt(it) < history.invokedAt(lastFinalRead))
+            .toList();
+    List<Integer> acknowledged =
+        acknowledgedBeforeRead.stream()
             .filter(it ->
                 inRealTime
                     || invocationNanos(lastFinalRead) - completionNanos(it) >= STALENESS_MAX_NANOS)
@@ -165,6 +168,10 @@ final class TransfersCheck {
                       + " was repeated, or applied although it had failed.")
               .formatted(history.describe(read), finalBalance, account, upperBound),
           read);
+    } else if (finalBalance < sum(acknowledgedBeforeRead)) {
+      findings.addDoubt(
+          "Account %d lacks a transfer that was acknowledged shortly before the last read; it may be lost, or only late."
+              .formatted(account));
     }
     return lowerBound <= finalBalance && finalBalance <= upperBound;
   }

@@ -49,11 +49,11 @@ class TransfersAndWatchCheckTest {
   }
 
   @Test
-  void allow_a_stale_read_one_second_after_a_transfer_has_completed() {
+  void cannot_tell_loss_from_lag_one_second_after_a_transfer_has_completed() {
     add("transfer", Map.of("from", 0L, "to", 1L, "amount", 2L), Op.Type.OK, null);
     add("read", null, Op.Type.OK, List.of(0L, 0L));
 
-    assertEquals(Validity.VALID, check("transfers").validity());
+    assertEquals(Validity.UNKNOWN, check("transfers").validity());
     assertEquals(Validity.INVALID, check("transfers:linearizable").validity());
   }
 
