@@ -188,7 +188,7 @@ final class ConvertCommand implements Callable<Integer> {
   private List<String> writeToFile(LoadedHistory loaded, HistoryPrinter printer)
       throws FileAccessException, NotRepresentableException {
     Path target = Path.of(output);
-    Path tempFile = Path.of(output + ".part");
+    Path tempFile = Path.of(output + "." + ProcessHandle.current().pid() + ".part");
     try {
       List<String> notes = write(loaded, printer, tempFile);
       Files.move(tempFile, target, StandardCopyOption.REPLACE_EXISTING);
