@@ -168,10 +168,10 @@ public record RunFolder(Path path) {
   /**
    * Reads a JSON file with a reader function.
    *
-   * @param separator goes between the file name and the error message if the reader throws
+   * @param errorPrefix goes between the file name and the error message if the reader throws
    */
   static <T> T readJson(
-      Path file, StoredJsonFormat format, String separator, Function<JsonNode, T> reader)
+      Path file, StoredJsonFormat format, String errorPrefix, Function<JsonNode, T> reader)
       throws FileAccessException {
     try {
       String text = TextFiles.read(file);
@@ -181,7 +181,7 @@ public record RunFolder(Path path) {
     } catch (UnreadableJsonException | TextFiles.EncodingException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      throw new FileAccessException(file + separator + e.getMessage());
+      throw new FileAccessException(file + errorPrefix + e.getMessage());
     }
   }
 

@@ -2,8 +2,8 @@ package minos.node.replica;
 
 /**
  * The clock for session expiry: the latest timestamp in the log, plus the local monotonic time that
- * has passed since then. The clock starts at 0 with a new log, and pauses only while there is no
- * leader.
+ * has passed since then. The clock starts at 0 with a new log, and resumes from the log's time
+ * after a restart.
  */
 final class ClusterClock {
   private final int speedFactor;

@@ -156,7 +156,7 @@ public final class Runner {
 
   /**
    * Runs the test to its end on the calling thread, which becomes the thread of the event loop.
-   * When it returns or throws, clients are closed and faults are healed.
+   * Afterwards, clients are closed, and faults are healed unless the run was aborted.
    *
    * @throws RunAbortedException if a task on the loop throws it; faults are then not healed
    * @throws IllegalStateException if a client breaks its contract, or the sink throws; faults that
@@ -169,13 +169,13 @@ public final class Runner {
   /**
    * Performs the run, then checks that the cluster has recovered. Saves nothing to disk.
    *
-   * @param test the test from which the plan was made
+   * @param runnable the test from which the plan was made
    */
-  public RunObservations run(RunnableTest test, FinalCheck check) {
-    ClientPlan clients = test.test().clients();
+  public RunObservations run(RunnableTest runnable, FinalCheck check) {
+    ClientPlan clients = runnable.test().clients();
     var recovery =
         new ClusterRecoveryCheck(
-            cluster, test.workload(), clients.workloadOptions(test.test().seed()));
+            cluster, runnable.workload(), clients.workloadOptions(runnable.test().seed()));
     RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
     return new RunObservations(
         runResult,
@@ -273,7 +273,8 @@ public final class Runner {
 
   private void stopLoad() {
     remainingLoad = load.remainingLoad();
-    workloadFinalReads = FinalReadRunner.workloadReads(plan, nodes, load.stop());
+    var extraFinalReads = load.stop();
+    workloadFinalReads = FinalReadRunner.workloadReads(plan, nodes, extraFinalReads);
     nemesisProcess.stop();
     ballast.ifPresent(BallastLoad::stop);
   }

@@ -93,7 +93,8 @@ class DenseRoundChooserTest {
     int count = 0;
     for (int seed = 0; seed < ROUNDS; seed++) {
       DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(seed));
-      PastRounds after = new DenseRoundChooser(targets, past, /* nanos= */ 0).choose().past();
+      PastRounds after =
+          new DenseRoundChooser(targets, past, /* elapsedNanos= */ 0).choose().past();
       count += stopTries(after) - stopTries(past);
     }
     return count;
@@ -132,7 +133,7 @@ class DenseRoundChooserTest {
     PastRounds past = PastRounds.NONE;
     for (int round = 0; round < rounds; round++) {
       DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(round));
-      past = new DenseRoundChooser(targets, past, /* nanos= */ 0).choose().past();
+      past = new DenseRoundChooser(targets, past, /* elapsedNanos= */ 0).choose().past();
     }
     return past;
   }

@@ -40,7 +40,7 @@ final class LockTokens {
 
   int holdCount;
 
-  /** Entry i counts the tokens in {@code heldTokens[0..i]} that have no completed acquire. */
+  /** Entry i counts the tokens in {@code tokenByHold[0..i]} that have no completed acquire. */
   final int[] crashedAcquiresNeededByHold;
 
   /** For each token, its index in {@link #tokenByHold}. */
