@@ -128,7 +128,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   }
 
   @Override
-  public void requireNeededFaultsAvailable() throws FaultNotInjected {
+  public void proveReady() throws FaultNotInjected {
     if (hasClockFaults(setup) && servers instanceof Containers) {
       servers.proveClocks();
     }

@@ -275,7 +275,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public boolean restartsOnExit(String node) {
+  public boolean restarts(String node) {
     return store.roleOf(node).autoRestarts(node);
   }
 

@@ -63,9 +63,9 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
       throw servers.notReadyError(
           servers.nodes().getFirst().name(), store.whyNotReady() + ", " + timeoutMessage.get());
     }
-    servers.onStoreReady(store::restartsOnExit);
+    servers.onStoreReady(store::restarts);
     try {
-      store.requireNeededFaultsAvailable();
+      store.proveReady();
     } catch (FaultNotInjected e) {
       throw new ClusterFailed("a fault of this run is not available: " + e.getMessage(), e);
     }

@@ -20,13 +20,13 @@ import minos.cluster.capability.StoreFaults;
 public interface StoreAdapter
     extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
   /** Whether a server that exits is restarted, as systemd would do. */
-  default boolean restartsOnExit() {
+  default boolean restarts() {
     return false;
   }
 
   /** Whether this node is restarted when it exits. */
-  default boolean restartsOnExit(String node) {
-    return restartsOnExit();
+  default boolean restarts(String node) {
+    return restarts();
   }
 
   /**
@@ -56,7 +56,7 @@ public interface StoreAdapter
   }
 
   /** Called when the cluster is ready; throws if a fault that the run needs is not available. */
-  default void requireNeededFaultsAvailable() throws FaultNotInjected {}
+  default void proveReady() throws FaultNotInjected {}
 
   /** Extra entries for {@link Cluster#description()}. */
   default Map<String, String> description() {

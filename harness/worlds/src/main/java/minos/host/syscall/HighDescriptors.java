@@ -31,7 +31,7 @@ final class HighDescriptors {
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
 
   private static final int O_CLOEXEC = 0x80000;
-  private static final Path MINOS_PROCESS = Path.of("/proc/self");
+  private static final Path OWN_PROCESS = Path.of("/proc/self");
 
   private HighDescriptors() {}
 
@@ -40,12 +40,12 @@ final class HighDescriptors {
    */
   static boolean canOpenFor(CallListener.Call call) throws IOException {
     List<String> callerStatus = status(call.procFile(""));
-    List<String> minosStatus = status(MINOS_PROCESS);
+    List<String> minosStatus = status(OWN_PROCESS);
     return call.syscall != SystemCall.OPENAT2
         && credentials(callerStatus).equals(credentials(minosStatus))
         && !isStricter(umask(minosStatus), umask(callerStatus))
-        && Files.isSameFile(call.procFile("ns/mnt"), MINOS_PROCESS.resolve("ns/mnt"))
-        && Files.isSameFile(call.procFile("root"), MINOS_PROCESS.resolve("root"));
+        && Files.isSameFile(call.procFile("ns/mnt"), OWN_PROCESS.resolve("ns/mnt"))
+        && Files.isSameFile(call.procFile("root"), OWN_PROCESS.resolve("root"));
   }
 
   /**
