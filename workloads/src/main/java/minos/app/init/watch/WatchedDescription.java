@@ -185,15 +185,19 @@ public final class WatchedDescription {
         .memberTemplate()
         .map(it -> withRelayPorts(it, variants + " " + configTemplates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
-    if (!configTemplates.isEmpty()) {
-      text.line("templates:");
-      configTemplates.forEach(
-          (name, content) -> text.line("  " + name + ": |2\n" + content.indent(4).stripTrailing()));
-    }
+    describeTemplates(configTemplates);
     watchedFiles.describe(text);
     if (!setupSteps.isEmpty()) {
       text.line("setup:", "further servers need further steps");
       text.line(setupSteps.stripTrailing());
+    }
+  }
+
+  private void describeTemplates(Map<String, String> configTemplates) {
+    if (!configTemplates.isEmpty()) {
+      text.line("templates:");
+      configTemplates.forEach(
+          (name, content) -> text.line("  " + name + ": |2\n" + content.indent(4).stripTrailing()));
     }
   }
 
