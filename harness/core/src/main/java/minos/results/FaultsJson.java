@@ -61,7 +61,7 @@ public final class FaultsJson {
   /** The JSON keys that Minos ignores in a fault script or a scenario of {@code minos shrink}. */
   public static List<String> ignoredKeys(Path file) throws FileAccessException {
     return RunFolder.readJson(
-        file, StoredJsonFormat.FAULTS, /* separator= */ ": ", FaultsJson::ignoredKeys);
+        file, StoredJsonFormat.FAULTS, /* errorPrefix= */ ": ", FaultsJson::ignoredKeys);
   }
 
   private static List<String> ignoredKeys(JsonNode root) {
@@ -155,7 +155,7 @@ public final class FaultsJson {
     return RunFolder.readJson(
         file,
         StoredJsonFormat.FAULTS,
-        /* separator= */ ": ",
+        /* errorPrefix= */ ": ",
         root -> reader.apply(root.path(FAULTS)));
   }
 
