@@ -55,9 +55,8 @@ public final class SettingsValidator {
   }
 
   private static String settingNames(Workload workload) {
-    return Stream.concat(
-            Stream.of(WorkloadSettings.AVAILABILITY),
-            workload.settings().keySet().stream().sorted())
+    return Stream.concat(COMMON_SETTINGS.stream(), workload.settings().keySet().stream().sorted())
+        .distinct()
         .collect(Collectors.joining(", "));
   }
 }
