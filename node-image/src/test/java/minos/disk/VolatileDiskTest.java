@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
+import minos.node.TestCluster;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -129,6 +134,50 @@ class VolatileDiskTest extends DiskContract {
     }
 
     assertEquals(Set.of("f", "f.a", "fa", "faa"), seen);
+  }
+
+  @Test
+  void keeps_a_write_that_arrives_while_another_thread_fsyncs_the_folder() throws Exception {
+    Disk below = new MemoryDisk();
+    Queue<Thread> writers = new ArrayDeque<>();
+    VolatileDisk above = new VolatileDisk(startingThreadsDuringWrites(below, writers));
+    Disk.File file = above.open("a");
+    file.write(0, bytes("a"));
+    file.write(1, bytes("b"));
+    file.fsync();
+    FutureTask<Long> write =
+        new FutureTask<>(() -> {
+          file.write(2, bytes("c"));
+          return file.size();
+        });
+    writers.add(new Thread(write));
+
+    above.fsyncFolder();
+    assertEquals(3, write.get());
+    file.fsync();
+
+    assertArrayEquals(bytes("abc"), below.open("a").read(0, 3));
+  }
+
+  /** Each write first starts the next thread, and waits until that has ended or is blocked. */
+  private static Disk startingThreadsDuringWrites(Disk below, Queue<Thread> threads) {
+    return new ForwardingDisk(below) {
+      @Override
+      protected File wrap(String name, File file) {
+        return new ForwardingFile(file) {
+          @Override
+          public void write(long position, ByteBuffer bytes) throws IOException {
+            Thread thread = threads.poll();
+            if (thread != null) {
+              thread.start();
+              TestCluster.eventually(
+                  "the thread stops", () -> thread.getState() != Thread.State.RUNNABLE);
+            }
+            super.write(position, bytes);
+          }
+        };
+      }
+    };
   }
 
   @Test

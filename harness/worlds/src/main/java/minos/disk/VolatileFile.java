@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** A file of a {@link VolatileDisk}: keeps writes in memory until an fsync. */
+/**
+ * A file of a {@link VolatileDisk}: keeps writes in memory until an fsync. It needs a lock even
+ * with one writer, because another thread's fsync of the folder flushes every new file.
+ */
 final class VolatileFile implements Disk.File {
   /** Holds the fsynced data; empty until the file's directory entry is durable. */
   private Optional<Disk.File> backingFile = Optional.empty();
@@ -74,7 +77,7 @@ final class VolatileFile implements Disk.File {
   }
 
   /** Called once the directory entry is durable. From now on, fsynced data goes to {@code file}. */
-  void attachBackingFile(Disk.File file) throws IOException {
+  synchronized void attachBackingFile(Disk.File file) throws IOException {
     backingFile = Optional.of(file);
     if (unsynced.isEmpty()) {
       size = file.size();
@@ -86,7 +89,7 @@ final class VolatileFile implements Disk.File {
   }
 
   /** Closes the file and discards its cached writes, because it was removed. */
-  void abandon() throws IOException {
+  synchronized void abandon() throws IOException {
     isUnusable = true;
     removed = true;
     if (backingFile.isPresent()) {
@@ -108,13 +111,13 @@ final class VolatileFile implements Disk.File {
   }
 
   @Override
-  public long size() throws IOException {
+  public synchronized long size() throws IOException {
     requireUsable();
     return size;
   }
 
   @Override
-  public byte[] read(long position, int length) throws IOException {
+  public synchronized byte[] read(long position, int length) throws IOException {
     requireUsable();
     if (position < 0 || position + length > size) {
       throw new EOFException("no " + length + " bytes at offset " + position);
@@ -147,7 +150,7 @@ final class VolatileFile implements Disk.File {
   }
 
   @Override
-  public void write(long position, ByteBuffer bytes) throws IOException {
+  public synchronized void write(long position, ByteBuffer bytes) throws IOException {
     requireUsable();
     if (bytes.hasRemaining()) {
       byte[] copy = new byte[bytes.remaining()];
@@ -162,7 +165,7 @@ final class VolatileFile implements Disk.File {
   }
 
   @Override
-  public void truncate(long newSize) throws IOException {
+  public synchronized void truncate(long newSize) throws IOException {
     requireUsable();
     if (newSize < size) {
       unsynced.add(new Change(newSize, new byte[0]));
@@ -171,7 +174,7 @@ final class VolatileFile implements Disk.File {
   }
 
   @Override
-  public void fsync() throws IOException {
+  public synchronized void fsync() throws IOException {
     if (removed) {
       return; // another thread has removed the file meanwhile
     }
@@ -186,7 +189,7 @@ final class VolatileFile implements Disk.File {
   }
 
   /** Restores the content as of the last fsync. */
-  void loseUnsynced() throws IOException {
+  synchronized void loseUnsynced() throws IOException {
     if (backingFile.isPresent()) {
       unsynced.clear();
       size = backingFile.get().size();
@@ -199,7 +202,7 @@ final class VolatileFile implements Disk.File {
   }
 
   /** See {@link VolatileDisk#crash}. */
-  void crash(RandomGenerator random) throws IOException {
+  synchronized void crash(RandomGenerator random) throws IOException {
     isUnusable = true;
     if (backingFile.isPresent()) {
       applySurvivingChanges(backingFile.get(), random);
