@@ -106,7 +106,7 @@ class NodeMainTest {
         TestCluster.eventually("some are there", () -> acknowledged.size() >= enough);
         process.destroyForcibly().waitFor();
         process = start(arguments);
-        assertEquals(value("" + round), anna.get("begun"));
+        assertEquals(value("" + round), anna.get("begun"), log(process).toString());
       }
 
       assertTrue(

@@ -208,7 +208,7 @@ public final class TestCluster implements AutoCloseable {
     SocketClient client =
         new SocketClient(servers, credentials, limit, clients.size(), System::nanoTime);
     clients.add(client);
-    return new Caller(client);
+    return new Caller(client, limit);
   }
 
   @Override
@@ -235,41 +235,36 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** A client whose calls block until they have an outcome. */
-  record Caller(SocketClient client) {
+  record Caller(SocketClient client, Duration limit) {
     CallOutcome members() {
-      CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(new ClientCall.Administer(new ClusterAdminRequest.Members()), outcome::complete);
-      return outcome.orTimeout(15, TimeUnit.SECONDS).join();
+      return call(new ClientCall.Administer(new ClusterAdminRequest.Members()));
     }
 
     CallOutcome change(MembershipChange change) {
-      CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(
-          new ClientCall.Administer(new ClusterAdminRequest.Change(change)), outcome::complete);
-      return outcome.orTimeout(15, TimeUnit.SECONDS).join();
+      return call(new ClientCall.Administer(new ClusterAdminRequest.Change(change)));
+    }
+
+    CallOutcome change(Change change) {
+      return call(new ClientCall.Change(change));
     }
 
     CallOutcome transfer(Optional<NodeId> target) {
-      CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(
-          new ClientCall.Administer(new ClusterAdminRequest.Transfer(target)), outcome::complete);
-      return outcome.orTimeout(15, TimeUnit.SECONDS).join();
+      return call(new ClientCall.Administer(new ClusterAdminRequest.Transfer(target)));
     }
 
     CallOutcome put(String key, String value) {
       return change(new Change.Put(key, value));
     }
 
-    CallOutcome change(Change change) {
-      CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(new ClientCall.Change(change), outcome::complete);
-      return outcome.orTimeout(15, TimeUnit.SECONDS).join();
+    CallOutcome get(String key) {
+      return call(new ClientCall.Read(new StateQuery.Get(key), false));
     }
 
-    CallOutcome get(String key) {
+    /** Waits longer than the client does, whose outcome says why a call has failed. */
+    private CallOutcome call(ClientCall call) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(new ClientCall.Read(new StateQuery.Get(key), false), outcome::complete);
-      return outcome.orTimeout(15, TimeUnit.SECONDS).join();
+      client.call(call, outcome::complete);
+      return outcome.orTimeout(limit.toSeconds() + 15, TimeUnit.SECONDS).join();
     }
   }
 
