@@ -76,7 +76,7 @@ final class ServerPaths {
     String content = content(name);
     return !content.contains("\0")
         && !content.startsWith("#!")
-        && server.ports().stream().anyMatch(port -> content.contains(port.toString()));
+        && server.ports().stream().anyMatch(port -> WatchedPorts.mentions(content, port));
   }
 
   String content(String name) {
@@ -125,7 +125,16 @@ final class ServerPaths {
       return Matcher.quoteReplacement(name);
     }
     return dataPlaceholders.computeIfAbsent(
-        path, any -> isFolder && !hasDataFolder() ? "{data}" : "{data}/" + path.getFileName());
+        path, any -> isFolder && !hasDataFolder() ? "{data}" : unusedPlaceholder(path));
+  }
+
+  /** Keeps paths of the same name apart: {@code {data}/n1.db}, then {@code {data}/2-n1.db}. */
+  private String unusedPlaceholder(Path path) {
+    String placeholder = "{data}/" + path.getFileName();
+    for (int number = 2; dataPlaceholders.containsValue(placeholder); number++) {
+      placeholder = "{data}/" + number + "-" + path.getFileName();
+    }
+    return placeholder;
   }
 
   /**

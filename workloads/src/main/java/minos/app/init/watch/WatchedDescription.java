@@ -264,8 +264,11 @@ public final class WatchedDescription {
         String firstServerPort = portByServer.getFirst().toString();
         String argument =
             lastCommand.get(i).replace(portByServer.getLast().toString(), firstServerPort);
-        boolean containsPort = !argument.equals(lastCommand.get(i));
-        if (containsPort && !firstCommand.toString().contains(firstServerPort)) {
+        boolean containsPort =
+            WatchedPorts.mentions(lastCommand.get(i), portByServer.getLast())
+                && !argument.equals(lastCommand.get(i));
+        if (containsPort
+            && !WatchedPorts.mentions(firstCommand.toString(), portByServer.getFirst())) {
           boolean isOptionValue =
               lastCommand.get(i - 1).startsWith("-") && !argument.startsWith("-");
           int optionIndex = isOptionValue ? i - 1 : i;

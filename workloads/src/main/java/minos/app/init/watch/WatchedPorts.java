@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import minos.app.init.project.DescriptionText;
 
@@ -43,6 +44,11 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
     return new WatchedPorts(ports);
   }
 
+  /** Whether the text has the port as a whole number: 17000 does not mention 7000. */
+  static boolean mentions(String text, int port) {
+    return Pattern.compile("(?<!\\d)" + port + "(?!\\d)").matcher(text).find();
+  }
+
   List<String> names() {
     return List.copyOf(byServer.getLast().keySet());
   }
@@ -60,7 +66,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
     return byServer.size() > 1
         && byServer.subList(0, byServer.size() - 1).stream()
             .flatMap(it -> it.values().stream())
-            .noneMatch(port -> lastServerConfig.contains(port.toString()));
+            .noneMatch(port -> mentions(lastServerConfig, port));
   }
 
   /**
@@ -73,7 +79,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   void describe(DescriptionText text, String lastServerConfig) {
     List<String> namesInConfig =
         names().stream()
-            .filter(name -> lastServerConfig.contains(portsNamed(name).getLast().toString()))
+            .filter(name -> mentions(lastServerConfig, portsNamed(name).getLast()))
             .toList();
     boolean keepsObservedPorts = lastServerConfig.isEmpty();
     List<String> entries = new ArrayList<>(namesInConfig);

@@ -34,6 +34,28 @@ class ServerPathsTest {
   }
 
   @Test
+  void keeps_two_data_files_of_the_same_name_apart(@TempDir Path folder) {
+    ServerPaths paths =
+        new ServerPaths(
+            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
+
+    assertEquals(
+        "kv {data}/a.db {data}/2-a.db",
+        paths.replaceDataPaths("kv wal/a.db state/a.db", List.of("kv wal/b.db state/b.db")));
+  }
+
+  @Test
+  void does_not_take_a_part_of_a_number_for_a_port(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("kv.conf"), "port=7000");
+    Files.writeString(folder.resolve("limits.conf"), "keys=17000 bytes=70000");
+    ServerPaths paths =
+        new ServerPaths(
+            new WatchedServer(List.of(), List.of(), folder, List.of(7000)), folder, Instant.EPOCH);
+
+    assertEquals(List.of("kv.conf"), paths.configFiles("kv kv.conf limits.conf"));
+  }
+
+  @Test
   void finds_a_folder_with_a_blank_and_one_that_the_server_has_entered(@TempDir Path root)
       throws IOException {
     Path folder = Files.createDirectories(root.resolve("my store/db"));
