@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import minos.fault.schedule.FaultScript;
 import minos.history.Op;
+import minos.run.OperationEffect;
 import minos.shrink.ExecutedOperations.Executed;
 
 /**
@@ -135,6 +136,9 @@ final class ReductionsToContradiction {
                     ? operation.asFinalRead()
                     : operation)
             .toList();
+    if (operations.stream().anyMatch(it -> it.isFinalRead() && writesValue(invocation(it)))) {
+      return Optional.empty(); // A retry would write the same value twice.
+    }
     List<FaultScript.Entry> faultsWithoutLastHeal =
         faults.stream()
             .map(it ->
@@ -164,6 +168,11 @@ final class ReductionsToContradiction {
     RunSchedule aligned =
         executed.scheduleOf(contradiction).mapTimes(time -> alignedStarts.getOrDefault(time, time));
     return trimIdleStart(aligned.withFaults(faults));
+  }
+
+  /** False for a dequeue, which is how the final reads drain a queue. */
+  private static boolean writesValue(Op op) {
+    return op.value() != null && OperationEffect.of(op.f(), op.value()).mayWrite();
   }
 
   private static Op invocation(Executed operation) {
