@@ -29,7 +29,7 @@ public record KilledRuns(List<ActiveFaultJournalFile.UnfinishedRun> runs) {
   /** Searches a results folder, which may be missing. */
   public static KilledRuns find(Path results) throws FileAccessException {
     List<ActiveFaultJournalFile.UnfinishedRun> killed = new ArrayList<>();
-    for (Path testFolder : RunFolder.foldersIn(results)) {
+    for (Path testFolder : RunFolder.testFoldersIn(results)) {
       for (Path run : RunFolder.foldersIn(testFolder)) {
         Path journal = run.resolve(ActiveFaultJournalFile.FILE);
         Optional<ActiveFaultJournalFile.UnfinishedRun> unfinished =

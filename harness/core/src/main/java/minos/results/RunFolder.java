@@ -13,13 +13,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.history.History;
 import minos.history.format.MalformedHistoryException;
@@ -241,20 +241,22 @@ public record RunFolder(Path path) {
   }
 
   private static List<RunFolder> runsNewestFirst(Path resultsFolder) throws FileAccessException {
-    if (!Files.isDirectory(resultsFolder)) {
-      return List.of();
+    List<Path> folders = new ArrayList<>(List.of(resultsFolder));
+    for (Path testFolder : testFoldersIn(resultsFolder)) {
+      folders.add(testFolder);
+      folders.addAll(foldersIn(testFolder));
     }
-    try (Stream<Path> folders = Files.walk(resultsFolder, /* maxDepth= */ 2)) {
-      return folders
-          .filter(folder -> Files.exists(folder.resolve("run.json")))
-          .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(RunFolder::hasTimestampName)
-          .sorted(Comparator.comparing(Path::getFileName).reversed())
-          .map(RunFolder::new)
-          .toList();
-    } catch (IOException e) {
-      throw FileAccessException.readError(resultsFolder, e);
-    }
+    return folders.stream()
+        .filter(folder -> Files.exists(folder.resolve("run.json")))
+        .filter(RunFolder::hasTimestampName)
+        .sorted(Comparator.comparing(Path::getFileName).reversed())
+        .map(RunFolder::new)
+        .toList();
+  }
+
+  /** The folders of all tests. Skips unreadable ones, such as the lost+found of a volume. */
+  public static List<Path> testFoldersIn(Path resultsFolder) throws FileAccessException {
+    return foldersIn(resultsFolder).stream().filter(Files::isReadable).toList();
   }
 
   /** The subfolders, sorted by name, excluding symlinks; empty if the parent is missing. */

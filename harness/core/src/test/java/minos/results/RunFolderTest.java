@@ -127,6 +127,15 @@ class RunFolderTest {
   }
 
   @Test
+  void is_found_as_latest_through_a_link_to_the_results(@TempDir Path project)
+      throws FileAccessException, IOException {
+    RunFolder.create(results, "t", NOON).write("run.json", "{}");
+    Path link = Files.createSymbolicLink(project.resolve("results"), results);
+
+    assertEquals(link.resolve("t/20261121T120000.250"), RunFolder.open(link, "latest").path());
+  }
+
+  @Test
   void says_what_to_do_when_there_is_no_run_yet() {
     FileAccessException failure =
         assertThrows(FileAccessException.class, () -> RunFolder.open(results, "latest"));

@@ -78,7 +78,7 @@ public final class RunIndex {
   private List<CandidateFolder> scanFolders() throws FileAccessException {
     List<CandidateFolder> candidates = new ArrayList<>();
     try {
-      for (Path testFolder : RunFolder.foldersIn(results)) {
+      for (Path testFolder : RunFolder.testFoldersIn(results)) {
         if (Files.exists(testFolder.resolve("run.json"))) {
           addCandidate(/* pathPrefix= */ "", testFolder, candidates);
         } else {
