@@ -38,7 +38,7 @@ public final class EventFieldsParser {
   public boolean hasValueField;
 
   private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
-  private final Map<String, Integer> processIds = new HashMap<>();
+  private final ProcessNumbers processNumbers = new ProcessNumbers();
 
   /** The aliases seen so far, keyed by standard field name. */
   private final Map<String, String> usedAliases = new TreeMap<>();
@@ -277,7 +277,7 @@ public final class EventFieldsParser {
       return Op.NEMESIS;
     }
     if (value instanceof String name && names.allowsProcessNames()) {
-      return processIds.computeIfAbsent(name, unused -> processIds.size());
+      return processNumbers.ofName(name);
     }
     boolean mayBeNumber = value instanceof Number || value instanceof String;
     long process = mayBeNumber ? processNumberOrInvalid(event) : INVALID_PROCESS;
@@ -287,7 +287,7 @@ public final class EventFieldsParser {
           value instanceof String ? "; if it names clients, add --fields process=" + field : "";
       throw event.unexpected("process", "a non-negative integer or \"nemesis\"" + hint);
     }
-    return (int) process;
+    return names.allowsProcessNames() ? processNumbers.ofNumber((int) process) : (int) process;
   }
 
   private static long processNumberOrInvalid(Event event) {

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.read.event.InvalidInputHandler;
+import minos.history.read.event.ProcessNumbers;
 import minos.history.read.operation.OperationHistoryBuilder.RequestOutcome;
 import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 import minos.history.read.text.TextExcerpt;
@@ -35,7 +36,7 @@ public final class OperationRecordParser {
 
   private final FieldNames names;
   private final OperationHistoryBuilder historyBuilder;
-  private final Map<String, Integer> processIds = new HashMap<>();
+  private final ProcessNumbers processNumbers = new ProcessNumbers();
   private final EtcdRequestTranslator etcdTranslator = new EtcdRequestTranslator();
   private final TimestampParser timeParser = new TimestampParser();
 
@@ -321,11 +322,11 @@ public final class OperationRecordParser {
     if (isInteger && value instanceof Number number) {
       long process = number.longValue();
       if (process >= 0 && process <= Integer.MAX_VALUE) {
-        return (int) process;
+        return processNumbers.ofNumber((int) process);
       }
     }
     if (value == null || value instanceof String) {
-      return processIds.computeIfAbsent(String.valueOf(value), unused -> processIds.size());
+      return processNumbers.ofName(String.valueOf(value));
     }
     throw new IllegalArgumentException(
         "the process is %s, expected a whole number or a name"
