@@ -113,11 +113,16 @@ public final class PodWorld implements StoreWorld {
           upgradedVersionByNode.put(node, version);
           pods.node(node).setLaunch(launcher.launch(node, pods.addresses()));
         };
-    return new PreparedServers(
-        pods,
-        new ClusterPlaceholders(
-            effectiveStore, internalLocations, pods.toClientLocations(internalLocations)),
-        upgrade);
+    try {
+      return new PreparedServers(
+          pods,
+          new ClusterPlaceholders(
+              effectiveStore, internalLocations, pods.toClientLocations(internalLocations)),
+          upgrade);
+    } catch (ClusterFailed | RuntimeException e) {
+      pods.close();
+      throw e;
+    }
   }
 
   private static boolean versionsDifferInImage(RoleDescription role) {
