@@ -24,8 +24,8 @@ record RaftKvImage(Engine engine, StartProgress progress) {
   static final String NAME = "minos-node";
 
   /**
-   * The base image with the JDK, which exists for x64 and arm64. Not pulled if the engine has it
-   * already.
+   * The public image that supplies a Java runtime. It exists for x64 and arm64. Not pulled if the
+   * engine has it already.
    */
   private static final String JDK_IMAGE = "eclipse-temurin:21-jdk";
 

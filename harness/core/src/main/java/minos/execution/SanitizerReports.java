@@ -53,8 +53,8 @@ final class SanitizerReports {
     if (startsReport || isInReport()) {
       reportLines.add(line);
       if (endsReport(line.text())) {
-        // Go's ===== line also precedes each report, so it completes the current one only after a
-        // Goroutine section.
+        // Go prints ===== before and after a report. Without a Goroutine section, this report was
+        // cut off, and the line opens the next one.
         boolean isGoSeparator = line.text().startsWith("=");
         boolean isComplete = !isGoSeparator || hasGoroutineSection();
         finishReport(isComplete);

@@ -6,7 +6,8 @@ import java.util.OptionalInt;
 /**
  * A store's limits for ballast (background writes outside the history).
  *
- * @param valueBytes the maximum value size; 0 for integers only, empty for no ballast
+ * @param valueBytes the maximum value size; 0 if the store accepts only integers; empty if ballast
+ *     is off
  * @param reductionReason why the limits are lower than requested, if they are
  * @param suspectsCorruption whether a value of the maximum size came back altered
  */

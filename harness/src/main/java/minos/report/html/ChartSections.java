@@ -63,7 +63,8 @@ final class ChartSections {
       markup.textTag(
           "button", button.label(), "type", "button", "data-do", button.action(), "title", tooltip);
     }
-    markup.textTag("span", "", "id", "range", "class", "note").close();
+    markup.textTag("span", "", "id", "range", "class", "note");
+    markup.close();
     new ZoomChart(timeline, markup).draw();
     markup.textTag("output", "", "id", "chosen", "aria-live", "polite");
   }

@@ -79,6 +79,7 @@ public final class BaselineComparison {
   private static Map<String, List<CaseRunResult>> passedRunsByGroup(SuiteReport report) {
     Map<String, List<CaseRunResult>> groups = new LinkedHashMap<>();
     for (CaseReport each : report.cases()) {
+      // A case that expects a violation passes with an invalid run.
       if (each.status() == CaseStatus.PASSED
           && each.attempts().getLast().ending() == CaseRunResult.Ending.VALID) {
         String group =

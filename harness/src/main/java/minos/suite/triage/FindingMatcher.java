@@ -88,6 +88,7 @@ public final class FindingMatcher {
     }
   }
 
+  /** A fingerprint is a finding's short id. It includes the store if another finding has it. */
   private void assignFingerprint(FindingKey key) {
     boolean isFingerprintTaken = fingerprints.containsValue(key.fingerprint());
     fingerprints.putIfAbsent(
@@ -96,9 +97,9 @@ public final class FindingMatcher {
 
   /**
    * Guesses the trigger of an occurrence that is not shrunk: tries each subset of its fault groups,
-   * and keeps those whose fingerprint is quarantined. There are few subsets: kills plus clock jumps
-   * give four. This makes quarantines work without the findings folder, as in pre-merge CI or after
-   * a cache miss.
+   * and keeps those whose fingerprint is quarantined. There are few: two groups have four subsets.
+   * This makes quarantines work without the findings folder, as in pre-merge CI or after a cache
+   * miss.
    */
   private void guessQuarantinedKey(Occurrence occurrence) {
     List<List<String>> subsets = new ArrayList<>(List.of(List.of()));

@@ -55,7 +55,7 @@ final class CertificateExplainer {
   }
 
   private static List<Reason> overwritten(Certificate.Overwritten certificate) {
-    String readerName = certificate.reader().f();
+    String operationName = certificate.reader().f();
     Reason origin =
         certificate.sources().isEmpty()
             ? Reason.of("The object began with %s, and no operation restored it.")
@@ -75,7 +75,9 @@ final class CertificateExplainer {
                 moment(completedAt(certificate.intervening()))),
         Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
             .formatted(
-                readerName, moment(invokedAt(certificate.reader())), value(certificate.value())));
+                operationName,
+                moment(invokedAt(certificate.reader())),
+                value(certificate.value())));
   }
 
   private static List<Reason> reappeared(Certificate.Reappeared certificate) {
@@ -86,6 +88,7 @@ final class CertificateExplainer {
                 capitalize(phrase(certificate.earlierRead())),
                 moment(completedAt(certificate.earlierRead())),
                 value(certificate.value())));
+    // A compare-and-set both reads the value and replaces it.
     if (!certificate.earlierRead().equals(certificate.intervening())) {
       lines.add(Reason.of("Then ", phrase(certificate.intervening()), "."));
     }

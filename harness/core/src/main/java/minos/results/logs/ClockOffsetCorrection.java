@@ -41,8 +41,8 @@ public final class ClockOffsetCorrection {
 
   /** Whether a node's clock was right at a time, given in nanoseconds since the run began. */
   boolean wasAccurate(String node, long nanos) {
-    Long nextSkewNanos = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
-    return nextSkewNanos == null || nextSkewNanos > nanos + MEASUREMENT_GAP_MAX_NANOS;
+    Long skewMeasuredAtNanos = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
+    return skewMeasuredAtNanos == null || skewMeasuredAtNanos > nanos + MEASUREMENT_GAP_MAX_NANOS;
   }
 
   private NavigableMap<Long, Long> offsetsOf(String node) {

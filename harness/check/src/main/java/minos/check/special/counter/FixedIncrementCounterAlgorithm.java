@@ -33,7 +33,7 @@ import minos.model.Counter;
 public record FixedIncrementCounterAlgorithm(
     Calls calls, long[] observedAdds, long initial, long increment)
     implements SpecializedAlgorithm {
-  /** The certificate (proof) of a too high read lists no additions if there are more than this. */
+  /** The most additions that a certificate (proof) lists; beyond this, it lists none. */
   private static final int CERTIFICATE_ADDS_MAX = 32;
 
   private static final long ADDITION = -1;
@@ -114,9 +114,9 @@ public record FixedIncrementCounterAlgorithm(
   }
 
   /**
-   * Discards the additions applied before the event at {@code rank}, and the reads of counts up to
-   * their sum. No later call can precede the discarded calls. Discards nothing if the sum
-   * overflows.
+   * Discards the additions applied before the event at {@code rank}, and the reads that saw no more
+   * than these additions. No later call can precede the discarded calls. Discards nothing if the
+   * sum overflows.
    */
   @Override
   public Discardable discardable(int rank) {

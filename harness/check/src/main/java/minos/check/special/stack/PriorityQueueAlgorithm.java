@@ -164,7 +164,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   @Override
   CrashedTakeMatcher matcher(ValueLifetimes lifetimes) {
     int[] deadlines = new int[priority.length];
-    // When each dequeue returned, keyed by its earliest moment. Values are visited in descending
+    // Maps each dequeue's earliest moment to its return. Values are visited in descending
     // order, so this holds only the dequeues that found a greater value or nothing.
     SuffixMinimum dequeueReturns = new SuffixMinimum(lifetimes.endMoment());
     for (int dequeue : lifetimes.emptyTakes()) {
