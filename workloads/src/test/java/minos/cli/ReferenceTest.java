@@ -8,9 +8,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collector;
@@ -40,13 +43,19 @@ class ReferenceTest {
       "Generated from the code; to update it: `mvn -pl workloads -am test -Dtest=ReferenceTest"
           + " -Dfix=true -Dsurefire.failIfNoSpecifiedTests=false`.\n";
 
+  /** An option in a help text, with the further lines of its description. */
+  private static final Pattern OPTION =
+      Pattern.compile("(?m)^ {6}(--[a-z-]+)(?:=.*| {2}.*)?\\n(?: {7}.*\\n)*");
+
   private final InstalledExtensions extensions = InstalledExtensions.fromClassPath();
 
   @Test
   void lists_every_command_and_option() throws IOException {
     StringBuilder page = new StringBuilder("# Commands\n\n" + HOW);
     CommandLine line = Main.fullCommandLine(silent(), extensions);
-    line.getSubcommands().values().forEach(command -> add(command, page));
+    page.append("\nEvery command takes `--help` and `--version`.\n");
+    Map<String, String> commandsByOption = new HashMap<>();
+    line.getSubcommands().values().forEach(command -> add(command, page, commandsByOption));
 
     assertUpToDate("commands.md", page.toString());
   }
@@ -81,7 +90,7 @@ class ReferenceTest {
         List.of(SchedulePattern.values()).stream()
             .collect(sorted(SchedulePattern::label, SchedulePattern::summary)));
     for (SystemUnderTest system : extensions.systems()) {
-      table(page, "Flaws of " + system.name() + " (`--flaw`)", new TreeMap<>(system.flaws()));
+      flaws(page, system);
     }
     table(page, "Models (`check --model`)", Models.summaries());
     table(
@@ -126,18 +135,59 @@ class ReferenceTest {
     assertEquals(page, written, file + " is out of date: run this test with -Dfix=true");
   }
 
-  private static void add(CommandLine command, StringBuilder page) {
+  /**
+   * Adds the help of a command. An option whose help is already on the page is only named.
+   *
+   * @param commandsByOption for the help of each option so far, the command that first had it
+   */
+  private static void add(
+      CommandLine command, StringBuilder page, Map<String, String> commandsByOption) {
     if (command.getCommandSpec().usageMessage().hidden()) {
       return;
     }
-    page.append("\n## ").append(command.getCommandSpec().qualifiedName(" ")).append("\n\n");
-    page.append("```text\n");
-    command
+    String name = command.getCommandSpec().qualifiedName(" ");
+    Map<String, List<String>> sharedByCommand = new TreeMap<>();
+    String help =
+        OPTION
+            .matcher(help(command))
+            .replaceAll(option -> {
+              // Each command wraps its help at other places, even within a word.
+              String first =
+                  commandsByOption.putIfAbsent(option.group().replaceAll("\\s", ""), name);
+              if (first == null) {
+                return "$0";
+              }
+              sharedByCommand.computeIfAbsent(first, any -> new ArrayList<>()).add(option.group(1));
+              return "";
+            });
+    page.append("\n## %s\n\n```text\n%s\n```\n".formatted(name, help.strip()));
+    sharedByCommand.forEach((first, options) ->
+        page.append(
+            "\nAs in [%s](#%s): `%s`.\n"
+                .formatted(first, first.replace(' ', '-'), String.join("`, `", options))));
+    command.getSubcommands().values().forEach(below -> add(below, page, commandsByOption));
+  }
+
+  /**
+   * The help without the standard options, and without subcommands, which get their own sections.
+   */
+  private static String help(CommandLine command) {
+    return command
         .getUsageMessage(CommandLine.Help.Ansi.OFF)
         .lines()
-        .forEach(each -> page.append(each.stripTrailing()).append('\n'));
-    page.append("```\n");
-    command.getSubcommands().values().forEach(below -> add(below, page));
+        .takeWhile(line -> !line.equals("Commands:"))
+        .filter(line -> !line.matches("Options:| +(-h, --help|-V, --version) .*"))
+        .map(line -> line.stripTrailing() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private static void flaws(StringBuilder page, SystemUnderTest system) {
+    if (!system.flaws().isEmpty()) {
+      page.append(
+          "\n## Flaws of %s (`--flaw`)\n\n`minos flaws` describes each: `%s`.\n"
+              .formatted(
+                  system.name(), String.join("`, `", new TreeSet<>(system.flaws().keySet()))));
+    }
   }
 
   private static String inWorlds(SystemUnderTest system) {
