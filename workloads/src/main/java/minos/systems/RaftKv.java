@@ -74,9 +74,11 @@ public final class RaftKv implements SystemUnderTest {
   /** Replication masks one node's data loss, so only a power loss of all nodes tests durability. */
   @Override
   public Map<String, String> defaultOptions() {
+    // A restart takes seconds in a container. So only the power loss hits all nodes, and clocks
+    // jump instead of changing their rate.
     return Map.of(
         "faults",
-        "power-loss-all,partition,kill,pause,clock",
+        "power-loss-all,partition,kill-leader,pause,clock-jump",
         "fault-schedule",
         SchedulePattern.POWER_LOSS_FIRST.label());
   }

@@ -82,7 +82,7 @@ final class SystemDefaults {
     // Machines and pods often share their clock with others, so it changes only on request.
     if (defaults.has(FAULTS) && userOptions.world().filter(World::isRemote).isPresent()) {
       List<String> names = new ArrayList<>(NamedFaults.splitNames(defaults.get(FAULTS)));
-      names.remove(Fault.Family.CLOCK.label());
+      names.removeIf(name -> name.startsWith(Fault.Family.CLOCK.label()));
       defaults = defaults.with(FAULTS, String.join(",", names));
     }
     boolean worldSupportsLatency =

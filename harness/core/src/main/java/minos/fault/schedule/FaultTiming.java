@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Roles;
+import minos.fault.BuiltInFaultType;
 import minos.fault.FamilyTrait;
 import minos.fault.NamedFaults;
 import minos.generate.Seed;
@@ -22,6 +23,9 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
   /** In a shorter run, more faults would each end before the nodes notice them. */
   private static final Duration SECOND_TURNS_RUN_MIN = Duration.ofSeconds(20);
 
+  /** Restarting all containers after the power loss takes as long as this many faults. */
+  private static final int RESTART_IN_FAULTS = 3;
+
   /** Creates the schedule of a run. */
   public FaultSchedule schedule(
       List<NamedFaults> selected, Roles roles, Duration runTime, Seed seed) {
@@ -33,7 +37,9 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
     // A round of several faults takes about twice as long as one fault.
     boolean combinesFaults =
         pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED;
-    int lengthInSingleFaults = combinesFaults ? 2 * kinds.size() : kinds.size();
+    int lengthInSingleFaults =
+        (combinesFaults ? 2 * kinds.size() : kinds.size())
+            + (hasSecondTurns ? RESTART_IN_FAULTS : 0);
     Pace pace =
         interval
             .map(each -> Pace.ofInterval(each, runTime))
@@ -43,10 +49,13 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
 
   /** Repeats the faults that need no restart, which takes seconds in a container. */
   private static List<NamedFaults> withSecondTurns(List<NamedFaults> kinds) {
-    return Stream.concat(
-            kinds.stream(),
-            kinds.stream().filter(kind -> kind.family().has(FamilyTrait.KEEPS_PROCESSES)))
+    return Stream.concat(kinds.stream(), kinds.stream().filter(FaultTiming::needsNoRestart))
         .toList();
+  }
+
+  private static boolean needsNoRestart(NamedFaults kind) {
+    return kind.family().has(FamilyTrait.KEEPS_PROCESSES)
+        || kind.faults().stream().allMatch(it -> it.type() == BuiltInFaultType.CLOCK_JUMP);
   }
 
   /** Whether faults and load adapt to the store's speed. */
