@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
+import minos.raft.flaw.Flaws;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ public final class DeviationCounter {
       new ClassValue<>() {
         @Override
         protected Constructor<?> computeValue(Class<?> flaw) {
-          return RulesDelegate.constructor(rule -> isOverriddenBy(flaw, rule));
+          return RulesDelegate.constructor(rule -> Flaws.breaks(flaw, rule));
         }
       };
 
@@ -33,17 +34,6 @@ public final class DeviationCounter {
 
   public DeviationCounter(Flaw flaw) {
     this.flaw = flaw;
-  }
-
-  /** Whether a flaw overrides this rule; overrides in {@link Flaw} itself do not count. */
-  private static boolean isOverriddenBy(Class<?> flaw, Method rule) {
-    try {
-      Class<?> declaringClass =
-          flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
-      return !declaringClass.isInterface() && !declaringClass.equals(Flaw.class);
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("a flaw has every rule: " + rule, e);
-    }
   }
 
   /** Returns rules that behave like the flaw and count its deviations. */

@@ -13,6 +13,7 @@ import minos.node.cs3700.CourseServer;
 import minos.node.maelstrom.MaelstromProcess;
 import minos.node.memory.InMemoryServerOptions;
 import minos.raft.RaftRules;
+import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
 
 /** The entry point of a standalone server process. */
@@ -40,7 +41,7 @@ public final class NodeMain {
             options, rules(options.flaw()), System.in, System.out, NodeMain::printError);
       } else {
         ServerOptions options = ServerOptions.parse(arguments);
-        run(options, rules(options.raft().flaws().stream().findFirst()));
+        run(options, Flaws.planted(options.raft().flaws().stream().map(NodeMain::flaw).toList()));
       }
     } catch (IllegalArgumentException | IOException e) {
       printError(String.valueOf(e.getMessage()));
@@ -60,15 +61,16 @@ public final class NodeMain {
 
   /** The correct rules of Raft, or those with the flaw (a planted bug) that has this id. */
   private static RaftRules rules(Optional<String> flawId) {
-    if (flawId.isEmpty()) {
-      return RaftRules.OF_THE_PAPER;
-    }
+    return Flaws.planted(flawId.stream().map(NodeMain::flaw).toList());
+  }
+
+  private static Flaw flaw(String id) {
     String knownIds =
         Flaws.all().stream().map(flaw -> flaw.card().id()).collect(Collectors.joining(", "));
-    return Flaws.byId(flawId.get())
+    return Flaws.byId(id)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "--flaw " + flawId.get() + ": unknown flaw; expected one of " + knownIds));
+                "--flaw " + id + ": unknown flaw; expected one of " + knownIds));
   }
 
   private static void run(ServerOptions options, RaftRules rules)

@@ -1,5 +1,6 @@
 package minos.systems;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -169,7 +170,7 @@ public final class RaftKv implements SystemUnderTest {
     if (world.hasVirtualTime()) {
       return startSimulation(setup, time);
     }
-    rejectFlawFromJar(rules(setup.deployment().flaws())); // before any container starts
+    rejectFlawsFromJar(setup.deployment().flaws()); // before any container starts
     RaftKvWorlds realWorlds = new RaftKvWorlds(setup, time);
     if (!world.isRemote()) {
       return realWorlds.startInContainers();
@@ -188,10 +189,13 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   /** Rejects a flaw that is not built in: real servers lack the jar that defines it. */
-  private static void rejectFlawFromJar(RaftRules rules) throws ClusterFailed {
-    if (rules instanceof Flaw flaw && !Flaws.builtIn().contains(flaw)) {
-      throw new ClusterFailed(
-          "flaw " + flaw.card().id() + " comes from a jar, which containers lack; use --in sim");
+  private void rejectFlawsFromJar(List<String> ids) throws ClusterFailed {
+    RaftRules unused = rules(ids); // refuses flaws that do not go together
+    for (String id : ids) {
+      if (!Flaws.builtIn().contains(flaw(id))) {
+        throw new ClusterFailed(
+            "flaw " + id + " comes from a jar, which containers lack; use --in sim");
+      }
     }
   }
 
@@ -228,19 +232,23 @@ public final class RaftKv implements SystemUnderTest {
     return tuning.withLeases(hasClockFaults || tuning.leases());
   }
 
-  /** The rules of the Raft paper, with at most one flaw. */
-  private RaftRules rules(List<String> flawNames) throws ClusterFailed {
-    if (flawNames.isEmpty()) {
-      return RaftRules.OF_THE_PAPER;
+  private RaftRules rules(List<String> ids) throws ClusterFailed {
+    List<Flaw> planted = new ArrayList<>();
+    for (String id : ids) {
+      planted.add(flaw(id));
     }
-    if (flawNames.size() > 1) {
-      throw new ClusterFailed(
-          "raft-kv supports one flaw at a time, not " + String.join(", ", flawNames));
+    try {
+      return Flaws.planted(planted);
+    } catch (IllegalArgumentException e) {
+      throw new ClusterFailed(String.valueOf(e.getMessage()));
     }
-    return Flaws.byId(flawNames.getFirst())
+  }
+
+  private Flaw flaw(String id) throws ClusterFailed {
+    return Flaws.byId(id)
         .orElseThrow(() ->
             new ClusterFailed(
                 "raft-kv has no flaw %s; it has %s"
-                    .formatted(flawNames.getFirst(), String.join(", ", flaws().keySet()))));
+                    .formatted(id, String.join(", ", flaws().keySet()))));
   }
 }

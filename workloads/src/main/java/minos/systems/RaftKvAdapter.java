@@ -59,11 +59,8 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     this.time = time;
     this.setup = setup;
     this.rules =
-        setup.deployment().flaws().stream()
-            .findFirst()
-            .flatMap(Flaws::byId)
-            .map(RaftRules.class::cast) // a flaw (planted bug) is a variant of the rules
-            .orElse(RaftRules.OF_THE_PAPER);
+        Flaws.planted(
+            setup.deployment().flaws().stream().flatMap(id -> Flaws.byId(id).stream()).toList());
     if (needsFaultCommands(setup)) {
       Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
       if (servers instanceof Containers containers) {

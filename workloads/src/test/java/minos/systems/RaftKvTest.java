@@ -201,7 +201,8 @@ class RaftKvTest {
         "raft-kv has no flaw XX99; it has " + String.join(", ", system.flaws().keySet()),
         refusal(List.of("XX99")));
     assertEquals(
-        "raft-kv supports one flaw at a time, not RD01, CM01", refusal(List.of("RD01", "CM01")));
+        "the flaws RD01 and RD06 break the same rule; drop one",
+        refusal(List.of("RD01", "CM01", "RD06")));
   }
 
   private String refusal(List<String> flaws) {

@@ -47,9 +47,13 @@ final class CommandLineFlags {
     return valuesByFlag.containsKey(flag);
   }
 
+  List<String> allValues(String flag) {
+    return valuesByFlag.getOrDefault(flag, List.of());
+  }
+
   /** Returns the value of a flag that may be given only once. */
   Optional<String> singleValue(String flag) {
-    List<String> values = valuesByFlag.getOrDefault(flag, List.of());
+    List<String> values = allValues(flag);
     if (values.size() > 1) {
       throw new IllegalArgumentException(
           flag + ": given " + values.size() + " times; give it once");

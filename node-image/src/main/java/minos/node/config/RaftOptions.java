@@ -8,7 +8,7 @@ import minos.raft.RaftTimeouts;
 /**
  * The options that change how a server runs Raft.
  *
- * @param flaws the ids of the bugs to plant in the server: none or one
+ * @param flaws the ids of the bugs to plant in the server
  * @param seed the random seed for election timeouts
  * @param leaseDrift the clock drift bound for lease reads (0.01 is 1%); empty disables leases
  */

@@ -196,7 +196,7 @@ public record ServerOptions(
                 .map(text -> CommandLineFlags.parseAddress("--admin", text)),
             new RaftOptions(
                 RaftTimeouts.ofMillis(electionTimeoutMillis, heartbeatMillis),
-                flags.singleValue("--flaw").stream().toList(),
+                flags.allValues("--flaw"),
                 flags.singleValue("--seed").map(text -> CommandLineFlags.parseLong("--seed", text)),
                 parseMaxClockDrift(flags.singleValue("--lease-reads"))),
             logAndSecurity(flags, notes),

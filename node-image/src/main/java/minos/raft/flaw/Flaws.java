@@ -1,9 +1,11 @@
 package minos.raft.flaw;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import minos.raft.RaftRules;
 
 /** The list of all flaws: the known Raft bugs that can be planted in the reference store. */
 public final class Flaws {
@@ -53,6 +55,29 @@ public final class Flaws {
         .filter(flaw -> hasId(flaw, id))
         .findFirst()
         .or(() -> all().stream().filter(flaw -> hasId(flaw, id)).findFirst());
+  }
+
+  /**
+   * The rules of the Raft paper, with some flaws planted.
+   *
+   * @throws IllegalArgumentException if two of them break the same rule
+   */
+  public static RaftRules planted(List<Flaw> flaws) {
+    if (flaws.isEmpty()) {
+      return RaftRules.OF_THE_PAPER;
+    }
+    return flaws.size() == 1 ? flaws.getFirst() : CombinedFlaws.of(flaws);
+  }
+
+  /** Whether a flaw overrides this rule; overrides in {@link Flaw} itself do not count. */
+  public static boolean breaks(Class<?> flaw, Method rule) {
+    try {
+      Class<?> declaringClass =
+          flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
+      return !declaringClass.isInterface() && !declaringClass.equals(Flaw.class);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException("a flaw has every rule: " + rule, e);
+    }
   }
 
   private static boolean hasId(Flaw flaw, String id) {

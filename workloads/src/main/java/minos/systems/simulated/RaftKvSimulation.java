@@ -64,7 +64,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     this.deviationCounter =
         rules instanceof Flaw flaw ? Optional.of(new DeviationCounter(flaw)) : Optional.empty();
     this.rules = deviationCounter.map(DeviationCounter::rules).orElse(rules);
-    this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
+    this.rulesText = rules.equals(RaftRules.OF_THE_PAPER) ? "of the paper" : rules.toString();
     this.tuning = tuning;
     TimingAssumptions timing =
         new TimingAssumptions(TOLERATED_CLOCK_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
