@@ -148,9 +148,7 @@ public final class RunExecution {
     Outcome outcome = finished.outcome();
     // The opening is the first faults of a dense schedule; later runs skip those already survived.
     storeMemory.addOpeningCoverage(request.test(), finished.faults(), outcome.validity());
-    if (outcome.findings().isEmpty()) {
-      storeMemory.addCleanRun(finished.faults());
-    } else {
+    if (!outcome.findings().isEmpty()) {
       boolean hasHung = !outcome.findingsOf(RunCheck.RECOVERY).isEmpty();
       storeMemory.addFailedRun(finished.faults(), hasHung);
     }

@@ -3,9 +3,7 @@ package minos.run;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import minos.fault.ExcludedFaults;
-import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
@@ -81,16 +79,6 @@ public record FaultPlan(
   /** The fault types that earlier runs already tested. Empty if the user chose the faults. */
   public Set<FaultType> typesTestedByEarlierRuns() {
     return isUserSelected ? Set.of() : storeMemory.testedTypes();
-  }
-
-  /** Draws types to avoid because earlier runs with them failed; see {@link SuspectFaults}. */
-  public Set<FaultType> drawAvoidedTypes() {
-    Set<FaultType> selected =
-        kinds.stream()
-            .flatMap(kind -> kind.faults().stream())
-            .map(Fault::type)
-            .collect(Collectors.toSet());
-    return isUserSelected ? Set.of() : storeMemory.drawTypesToSkip(selected, seed.child("avoided"));
   }
 
   /**

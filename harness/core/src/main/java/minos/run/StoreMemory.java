@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.Node;
@@ -15,7 +14,6 @@ import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.Situation;
 import minos.fault.schedule.OpeningCoverage;
-import minos.generate.Seed;
 
 /**
  * What the runs of one store have tested and learned. A suite's runs share it, so that each focuses
@@ -34,7 +32,7 @@ public final class StoreMemory {
   private final Map<String, Integer> hitsBySystemCall = new ConcurrentHashMap<>();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
   private volatile boolean refusesMarks;
-  private final SuspectFaults suspects = new SuspectFaults();
+
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
   private final Map<OpeningSetup, OpeningCoverage> openings = new ConcurrentHashMap<>();
@@ -77,11 +75,6 @@ public final class StoreMemory {
     }
   }
 
-  /** Remembers a run that had no finding. */
-  public void addCleanRun(List<FaultRecord> faults) {
-    suspects.addCleanRun(provenTypes(faults));
-  }
-
   /**
    * Remembers which rounds of the opening the store has survived. Ignores runs that are not valid:
    * one with an unknown verdict may have overlooked damage.
@@ -95,15 +88,15 @@ public final class StoreMemory {
   }
 
   /**
-   * Steers later runs away from the fault types of a run with findings, and from system calls that
-   * broke a restart. Otherwise one bug would hide all others.
+   * Steers later runs away from the system calls that broke a restart. Otherwise one bug would hide
+   * all others.
    *
    * @param hasHung whether the store did not recover
    */
   public void addFailedRun(List<FaultRecord> faults, boolean hasHung) {
     List<FaultRecord> unhealed = faults.stream().filter(it -> !it.errors().isEmpty()).toList();
     List<FaultRecord> fatal = unhealed.isEmpty() && hasHung ? trailingUnobserved(faults) : unhealed;
-    suspects.addFailedRun(provenTypes(faults), provenTypes(fatal));
+
     // Clients cannot observe a fault that the store does not survive. Count it as tested anyway:
     // later runs prefer untested faults, so it would end each of them, too.
     fatal.stream().filter(FaultRecord::effective).forEach(it -> testedTypes.add(it.fault().type()));
@@ -123,20 +116,9 @@ public final class StoreMemory {
     return faults.reversed().stream().takeWhile(fault -> !fault.observed()).toList();
   }
 
-  private static Set<FaultType> provenTypes(List<FaultRecord> faults) {
-    return faults.stream()
-        .filter(FaultRecord::proven)
-        .map(it -> it.fault().type())
-        .collect(Collectors.toSet());
-  }
-
   /** The openings that the store has survived with this test's deployment and workload. */
   OpeningCoverage openingCoverage(Test test) {
     return openings.getOrDefault(OpeningSetup.of(test), OpeningCoverage.NONE);
-  }
-
-  Set<FaultType> drawTypesToSkip(Set<FaultType> selected, Seed seed) {
-    return suspects.drawSkippedTypes(selected, testedTypes, seed);
   }
 
   public Set<FaultType> testedTypes() {

@@ -47,7 +47,6 @@ class StoreMemoryTest {
     if (hasFindings) {
       memory.addFailedRun(faults, /* hasHung= */ false);
     } else {
-      memory.addCleanRun(faults);
     }
 
     assertEquals(isTested, memory.testedTypes().contains(BuiltInFaultType.POWER_LOSS));

@@ -73,20 +73,10 @@ final class DenseRoundChooser {
     this.seed = targets.seed();
     this.past = past;
     this.elapsedNanos = elapsedNanos;
-    this.allowedTypes = allowedTypes(targets);
+    this.allowedTypes = targets.selectedFaults().stream().map(Fault::type).distinct().toList();
     this.untestedTypes = past.typesLeftToTry(view.coverage());
     this.faults = new DenseFaults(allowedTypes, preferredTypes(), seed.child("types"));
     this.steps = new RoundBuilder(targets, past.faultCount(), seed);
-  }
-
-  /** Leaves out the types that this run avoids, unless no other type can isolate a node. */
-  private static List<FaultType> allowedTypes(DenseTargets targets) {
-    List<FaultType> all = targets.selectedFaults().stream().map(Fault::type).distinct().toList();
-    List<FaultType> notAvoided =
-        all.stream()
-            .filter(type -> !targets.view().coverage().avoidedTypes().contains(type))
-            .toList();
-    return notAvoided.stream().anyMatch(hasDenseUse(DenseUse.CUTS_OFF_NODES)) ? notAvoided : all;
   }
 
   Choice choose() {

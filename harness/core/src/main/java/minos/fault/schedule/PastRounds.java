@@ -71,13 +71,12 @@ record PastRounds(
     return faultsByKind.getOrDefault(kind, 0);
   }
 
-  /** The untested fault types, except those that this run avoids or has given up on. */
+  /** The untested fault types, except those that this run has given up on. */
   List<FaultType> typesLeftToTry(StoreView.TestCoverage coverage) {
     return coverage.untestedKinds().stream()
         .filter(this::hasTriesLeft)
         .flatMap(PastRounds::typesOf)
         .distinct()
-        .filter(type -> !coverage.avoidedTypes().contains(type))
         .toList();
   }
 

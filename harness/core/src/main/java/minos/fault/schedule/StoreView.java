@@ -55,7 +55,6 @@ public record StoreView(
    * @param openingCoverage which of the faults at the start of a run (total power loss, leader
    *     outage) were tested already, and need no repeat
    * @param situations how often each rare cluster state was reached, including earlier nightly runs
-   * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    * @param typesTestedInSuite the types that finished runs have tested; empty if the user chose the
    *     faults
    */
@@ -63,11 +62,10 @@ public record StoreView(
       List<NamedFaults> untestedKinds,
       OpeningCoverage openingCoverage,
       Map<Situation, Integer> situations,
-      Set<FaultType> avoidedTypes,
       Set<FaultType> typesTestedInSuite) {
 
     static final TestCoverage EMPTY =
-        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of(), Set.of());
+        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of());
   }
 
   /**

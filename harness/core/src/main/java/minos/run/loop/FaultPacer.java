@@ -55,7 +55,6 @@ final class FaultPacer {
   private final long failoverNanos;
   private final Roles roles;
   private final List<NamedFaults> untestedKinds;
-  private final Set<FaultType> avoidedTypes;
 
   /**
    * Which of the usual first rounds (a power loss of all nodes, a long outage of the leader) this
@@ -89,7 +88,7 @@ final class FaultPacer {
     this.observer = observer;
     this.leaders = leaders;
     this.failoverNanos = cluster.takeover().toNanos();
-    this.avoidedTypes = isStoreSlow() ? plan.faults().drawAvoidedTypes() : Set.of();
+
     this.skippedOpening = isStoreSlow() ? plan.faults().drawSkippedOpening() : OpeningCoverage.NONE;
     this.roles = cluster.roles();
     this.schedule = plan.faults().schedule();
@@ -163,11 +162,7 @@ final class FaultPacer {
         active,
         failoverNanos,
         new StoreView.TestCoverage(
-            List.copyOf(untestedKinds),
-            opening,
-            memory.situations(),
-            avoidedTypes,
-            testedByOtherRuns));
+            List.copyOf(untestedKinds), opening, memory.situations(), testedByOtherRuns));
   }
 
   private boolean isStoreSlow() {

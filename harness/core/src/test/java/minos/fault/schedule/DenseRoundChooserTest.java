@@ -85,9 +85,7 @@ class DenseRoundChooserTest {
   private static int roundsWithStop(Set<FaultType> testedInSuite, PastRounds past) {
     OpeningCoverage opening = OpeningCoverage.NONE.withPowerLossOfAllNodes();
     StoreView view =
-        view(
-            SLOW,
-            new StoreView.TestCoverage(List.of(), opening, Map.of(), Set.of(), testedInSuite));
+        view(SLOW, new StoreView.TestCoverage(List.of(), opening, Map.of(), testedInSuite));
     List<Fault> selected =
         kinds("kill,power-loss,stop").stream().flatMap(kind -> kind.faults().stream()).toList();
     int count = 0;
@@ -125,7 +123,7 @@ class DenseRoundChooserTest {
   private static PastRounds choose(
       Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
     StoreView view =
-        view(failover, new StoreView.TestCoverage(untested, opening, Map.of(), Set.of(), Set.of()));
+        view(failover, new StoreView.TestCoverage(untested, opening, Map.of(), Set.of()));
     List<Fault> selected =
         Stream.concat(kinds("partition-reject,power-loss").stream(), untested.stream())
             .flatMap(kind -> kind.faults().stream())

@@ -59,19 +59,10 @@ class DenseScheduleTest {
       long electionNanos,
       long seed,
       Map<Kind, StoreView.SeenEvent> earlier) {
-    return steps(faults, nodes, electionNanos, seed, earlier, Set.of());
-  }
 
-  private static List<Next> steps(
-      String faults,
-      int nodes,
-      long electionNanos,
-      long seed,
-      Map<Kind, StoreView.SeenEvent> earlier,
-      Set<FaultType> avoided) {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
-    untested.removeIf(kind -> avoided.contains(kind.faults().getFirst().type()));
+
     FaultSchedule schedule =
         DenseRounds.schedule(
             kinds, Roles.singleRole(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
@@ -93,7 +84,6 @@ class DenseScheduleTest {
                           new OpeningCoverage(
                               steps.stream().anyMatch(Next.Begin.class::isInstance), 0),
                           Map.of(),
-                          avoided,
                           Set.of())))
               .next(now);
       steps.add(next);
@@ -173,27 +163,6 @@ class DenseScheduleTest {
         .mapToInt(it -> it.fault().type() == BuiltInFaultType.PARTITION_REJECT ? 1 : 0)
         .average()
         .orElseThrow();
-  }
-
-  @Test
-  void leaves_out_an_avoided_type_even_in_the_test_of_durability() {
-    List<Next> steps =
-        steps(
-            "kill,power-loss",
-            3,
-            250 * MILLISECOND,
-            1,
-            Map.of(),
-            Set.of(BuiltInFaultType.POWER_LOSS));
-
-    assertEquals(
-        0,
-        steps.stream()
-            .filter(step ->
-                step instanceof Next.Begin begin
-                    && begin.action() instanceof FaultAction.Inject inject
-                    && inject.fault().type().losesPowerImmediately())
-            .count());
   }
 
   @Test

@@ -118,11 +118,7 @@ class StuckStoreTest {
             List.of(unhealed),
             SECOND,
             new StoreView.TestCoverage(
-                KINDS,
-                OpeningCoverage.NONE.withPowerLossOfAllNodes(),
-                Map.of(),
-                Set.of(),
-                Set.of()));
+                KINDS, OpeningCoverage.NONE.withPowerLossOfAllNodes(), Map.of(), Set.of()));
     return new RoundSchedule(
         dense.rounds(),
         dense.electionTime(),
