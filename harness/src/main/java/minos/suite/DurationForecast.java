@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import minos.time.Durations;
 
 /**
  * Predicts the wall time of a case, including its check, from earlier cases. Overestimates, since
@@ -73,6 +72,6 @@ public final class DurationForecast {
   }
 
   private static double configuredSeconds(SuiteCase testCase) {
-    return Durations.parse(testCase.option(SuiteCase.TIME)).toNanos() / 1e9;
+    return testCase.time().toNanos() / 1e9;
   }
 }

@@ -34,8 +34,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     }
     long targetLoadNanos = LOAD_PER_OVERHEAD * overhead.toNanos();
     int casesPerRun =
-        Math.clamp(
-            Math.ceilDiv(targetLoadNanos, loadTime(testCase).toNanos()), 1, CASES_PER_RUN_MAX);
+        Math.clamp(Math.ceilDiv(targetLoadNanos, testCase.time().toNanos()), 1, CASES_PER_RUN_MAX);
     return casesPerRun - 1;
   }
 
@@ -51,7 +50,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
       return cautious;
     }
     Duration overheadWithMargin = overhead.multipliedBy(3).dividedBy(2);
-    Duration optimistic = loadTime(testCase).plus(overheadWithMargin);
+    Duration optimistic = testCase.time().plus(overheadWithMargin);
     return optimistic.compareTo(cautious) < 0 ? optimistic : cautious;
   }
 
@@ -66,7 +65,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     return replacedCases == 0
         ? testCase
         : testCase.with(
-            SuiteCase.TIME, Durations.label(loadTime(testCase).multipliedBy(1L + replacedCases)));
+            SuiteCase.TIME, Durations.label(testCase.time().multipliedBy(1L + replacedCases)));
   }
 
   private boolean canExtend(SuiteCase testCase) {
@@ -82,9 +81,5 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
     Map<String, String> options = new HashMap<>(testCase.options());
     options.remove(SuiteCase.SEED);
     return options;
-  }
-
-  private static Duration loadTime(SuiteCase testCase) {
-    return Durations.parse(testCase.option(SuiteCase.TIME));
   }
 }

@@ -1,16 +1,20 @@
 package minos.suite;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import minos.fault.ExcludedFaults;
+import minos.fault.NamedFaults;
 import minos.generate.Seed;
 import minos.local.ShellText;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.text.MinosCommandName;
+import minos.time.Durations;
 
 /**
  * One test of a suite: the options of a run, and the expected verdict.
@@ -137,7 +141,7 @@ public record SuiteCase(
 
   /** A copy in which each unset variable gets a random choice, drawn from the case's seed. */
   public SuiteCase withRandomVariables(Map<String, List<String>> choicesByVariable) {
-    Seed seed = new Seed(Long.parseLong(option(SEED)));
+    Seed seed = new Seed(seed());
     Map<String, String> values = new TreeMap<>(variables());
     choicesByVariable.forEach(
         (variable, choices) -> values.putIfAbsent(variable, seed.child(variable).pick(choices)));
@@ -161,7 +165,7 @@ public record SuiteCase(
       return this;
     }
     Map<String, String> newOptions = new LinkedHashMap<>(options);
-    long seed = Long.parseLong(option(SEED)) + missedAttempts * ATTEMPT_SEED_STEP;
+    long seed = seed() + missedAttempts * ATTEMPT_SEED_STEP;
     newOptions.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
     return new SuiteCase(
@@ -227,6 +231,25 @@ public record SuiteCase(
 
   public String option(String name) {
     return options.getOrDefault(name, "");
+  }
+
+  public long seed() {
+    return Long.parseLong(option(SEED));
+  }
+
+  /** How long the load runs. */
+  public Duration time() {
+    return Durations.parse(option(TIME));
+  }
+
+  /** The names in {@code --faults}; none if a script has the faults. */
+  public List<String> faults() {
+    return option(FAULTS).isEmpty() ? List.of() : NamedFaults.splitNames(option(FAULTS));
+  }
+
+  /** A copy that excludes a group of faults. */
+  public SuiteCase withoutFaults(String group) {
+    return with(FAULTS, ExcludedFaults.appendExclusion(option(FAULTS), group));
   }
 
   /** Whether the case runs in the simulation. */

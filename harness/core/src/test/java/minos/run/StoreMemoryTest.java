@@ -46,7 +46,6 @@ class StoreMemoryTest {
     memory.addTested(faults);
     if (hasFindings) {
       memory.addFailedRun(faults, /* hasHung= */ false);
-    } else {
     }
 
     assertEquals(isTested, memory.testedTypes().contains(BuiltInFaultType.POWER_LOSS));

@@ -13,7 +13,6 @@ import minos.cli.options.ResolvedRun;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.World;
 import minos.execution.RunRequest;
-import minos.fault.ExcludedFaults;
 import minos.fault.Situation;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -24,6 +23,7 @@ import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.PassedRuns;
+import minos.suite.schedule.ScheduledRun;
 
 /**
  * Creates the runs of a suite's cases. They run in this process, or in a child process for a
@@ -38,7 +38,7 @@ final class CaseRunFactory {
   private final boolean hasNamedEngines;
   private final Map<String, StoreMemory> memoriesByStore = new HashMap<>();
   private final Deque<String> freeEngines;
-  private final Map<Integer, String> engineByCaseIndex = new HashMap<>();
+  private final Map<ScheduledRun, String> enginesByRun = new HashMap<>();
   private final CasePrerequisiteCheck prerequisites;
 
   /**
@@ -75,13 +75,18 @@ final class CaseRunFactory {
   }
 
   /** Whether another cluster of the case's store can run on this machine at the same time. */
-  boolean canRunInParallel(SuiteCase testCase) throws BadArguments {
-    ResolvedRun resolved = parser.parse(testCase);
-    return resolved.system().runsSideBySide(resolved.options().get(RunOptions.WORLD));
+  boolean canRunInParallel(SuiteCase testCase) {
+    try {
+      ResolvedRun resolved = parser.parse(testCase);
+      return resolved.system().runsSideBySide(resolved.options().get(RunOptions.WORLD));
+    } catch (BadArguments e) {
+      return false; // creating its run reports the error
+    }
   }
 
-  CaseRun create(int index, SuiteCase testCase, List<CaseRunResult> earlierAttempts)
+  CaseRun create(ScheduledRun run, List<CaseRunResult> earlierAttempts)
       throws FileAccessException, BadArguments {
+    SuiteCase testCase = run.effectiveCase();
     boolean runsInThisProcess = testCase.isSimulated() || !hasNamedEngines;
     if (runsInThisProcess) {
       return new LocalCaseRun(
@@ -90,19 +95,19 @@ final class CaseRunFactory {
           parser.repeatCommandBuilder());
     }
     String engine = freeEngines.removeFirst();
-    engineByCaseIndex.put(index, engine);
+    enginesByRun.put(run, engine);
     return new ProcessCaseRun(
         testCase,
         secondOpinion.argumentsFor(parser.parse(testCase).workload()),
         results,
         engine,
-        folder.logFile(index, earlierAttempts.size() + 1));
+        folder.logFile(run.index(), run.number()));
   }
 
   private RunRequest request(SuiteCase testCase, List<CaseRunResult> earlierAttempts)
       throws FileAccessException, BadArguments {
     ResolvedRun resolved = parser.parse(testCase);
-    long seed = Long.parseLong(testCase.option(SuiteCase.SEED));
+    long seed = testCase.seed();
     RunRequest request =
         resolved
             .toRequest(resolved.options().get(RunOptions.WORLD), seed, results)
@@ -138,30 +143,10 @@ final class CaseRunFactory {
   }
 
   /** Makes the Docker engine of a finished run available for the next. */
-  void releaseDockerEngine(int index) {
-    String engine = engineByCaseIndex.remove(index);
+  void releaseDockerEngine(ScheduledRun run) {
+    String engine = enginesByRun.remove(run);
     if (engine != null) {
       freeEngines.addLast(engine);
     }
-  }
-
-  /** Removes groups of faults from the case, as long as some faults remain. */
-  SuiteCase withoutFaults(List<String> groups, SuiteCase testCase) {
-    if (testCase.option(SuiteCase.FAULTS).isEmpty()
-        || testCase.expectation() != SuiteCase.Expectation.VALID) {
-      return testCase;
-    }
-    SuiteCase reduced = testCase;
-    for (String group : groups) {
-      SuiteCase candidate =
-          reduced.with(
-              SuiteCase.FAULTS,
-              ExcludedFaults.appendExclusion(reduced.option(SuiteCase.FAULTS), group));
-      boolean canStillRun = prerequisites.whyUnavailable(candidate).isEmpty();
-      if (canStillRun) {
-        reduced = candidate;
-      }
-    }
-    return reduced;
   }
 }

@@ -36,6 +36,7 @@ import minos.suite.finding.FindingMemory;
 import minos.suite.finding.FindingSummary;
 import minos.suite.report.AttemptJson;
 import minos.suite.report.SkippedCases;
+import minos.suite.schedule.SuiteConfig;
 import minos.suite.triage.FindingMatcher;
 import minos.time.Durations;
 import minos.time.WallClock;
@@ -304,11 +305,16 @@ public final class SuiteCommand implements Callable<Integer> {
       printHeader(initialReport, attempts, resumedFolder);
       folder.writeInitial(initialReport);
       boolean shouldShrink = findingsFolder.isNamedByUser();
-      SuiteRunner.Config runnerConfig =
+      SuiteConfig runnerConfig =
           runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
       SuitePrinter printer = new SuitePrinter(console);
-      SuiteRunner runner = new SuiteRunner(runnerConfig, runFactory, folder, printer);
-      runner.resume(attempts);
+      SuiteRunner runner =
+          new SuiteRunner(
+              RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns()),
+              runFactory,
+              folder,
+              printer);
+
       SuiteExecution execution =
           new SuiteExecution(
               runnerConfig,
@@ -317,7 +323,10 @@ public final class SuiteCommand implements Callable<Integer> {
               findingsFolder);
       InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
       return folder.finish(
-          execution.run(initialReport, baselineReport), reports, results.folder(), console);
+          execution.run(initialReport, attempts, baselineReport),
+          reports,
+          results.folder(),
+          console);
     });
   }
 
@@ -341,14 +350,13 @@ public final class SuiteCommand implements Callable<Integer> {
         FindingSummary.NONE);
   }
 
-  private SuiteRunner.Config runnerConfig(
+  private SuiteConfig runnerConfig(
       Suite suite, SuiteReport initialReport, boolean shouldShrink, FindingMemory pastFindings) {
-    return new SuiteRunner.Config(
+    return new SuiteConfig(
         suite,
         initialReport.cases().stream().map(CaseReport::testCase).toList(),
         initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
-        RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns()),
         failFast,
         shouldShrink,
         new FindingMatcher(pastFindings, initialReport));

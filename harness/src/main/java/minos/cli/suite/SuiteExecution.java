@@ -8,26 +8,26 @@ import minos.quarantine.Quarantine;
 import minos.results.FileAccessException;
 import minos.suite.CaseReport;
 import minos.suite.SuiteReport;
+import minos.suite.report.AttemptJson;
 import minos.suite.report.BaselineComparison;
+import minos.suite.schedule.SuiteConfig;
 
 /**
  * One execution of a suite: replays the scenarios of known findings, runs the cases, shrinks
  * failures, and compares the findings with earlier executions.
  */
 record SuiteExecution(
-    SuiteRunner.Config config,
-    SuiteRunner runner,
-    SuiteShrinker shrinker,
-    FindingsFolder findings) {
+    SuiteConfig config, SuiteRunner runner, SuiteShrinker shrinker, FindingsFolder findings) {
 
   /**
    * Runs the suite, and returns its final report.
    *
    * @param initial the report before any case has run
    */
-  SuiteReport run(SuiteReport initial, Optional<SuiteReport> baseline)
+  SuiteReport run(
+      SuiteReport initial, List<AttemptJson.Line> earlierAttempts, Optional<SuiteReport> baseline)
       throws BadArguments, FileAccessException {
-    List<CaseReport> cases = runner.run();
+    List<CaseReport> cases = runner.run(config, earlierAttempts);
     if (config.shouldShrink()) {
       cases = shrinker.shrink(cases, runner::elapsed);
     }

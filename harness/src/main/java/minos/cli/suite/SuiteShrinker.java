@@ -25,13 +25,14 @@ import minos.suite.CaseRunResult;
 import minos.suite.SuiteBudget;
 import minos.suite.SuiteCase;
 import minos.suite.finding.Occurrence;
+import minos.suite.schedule.SuiteConfig;
 import minos.suite.triage.FindingMatcher;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 
 /** After the cases of a suite, shrinks one failed run for each finding that needs it. */
 final class SuiteShrinker {
-  private final SuiteRunner.Config config;
+  private final SuiteConfig config;
   private final CaseParser parser;
   private final Path results;
   private final SuitePrinter printer;
@@ -45,7 +46,7 @@ final class SuiteShrinker {
     }
   }
 
-  SuiteShrinker(SuiteRunner.Config config, CaseParser parser, Path results, SuitePrinter printer) {
+  SuiteShrinker(SuiteConfig config, CaseParser parser, Path results, SuitePrinter printer) {
     this.config = config;
     this.parser = parser;
     this.results = results;

@@ -1,4 +1,4 @@
-package minos.cli.suite;
+package minos.suite.schedule;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,17 +10,16 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
-import minos.suite.TriggerAvoidance;
 import minos.suite.triage.FindingMatcher;
 
 /** The attempts of each case, by the index of the case. */
 final class CaseAttempts {
-  private final SuiteRunner.Config config;
+  private final SuiteConfig config;
   private final Map<Integer, List<CaseRunResult>> attempts = new TreeMap<>();
 
   private final Map<String, TriggerAvoidance> avoidanceByStore = new HashMap<>();
 
-  CaseAttempts(SuiteRunner.Config config) {
+  CaseAttempts(SuiteConfig config) {
     this.config = config;
   }
 
@@ -36,7 +35,7 @@ final class CaseAttempts {
     if (planned.replay().isEmpty()) {
       avoidance(index)
           .add(
-              planned.option(SuiteCase.FAULTS).equals(asRun.option(SuiteCase.FAULTS)),
+              planned.faults().equals(asRun.faults()),
               attempt.ending() == CaseRunResult.Ending.VALID,
               FindingMatcher.unexpectedOccurrences(planned, attempt).stream()
                   .filter(it -> matcher.quarantineOf(it).isPresent())
@@ -47,6 +46,10 @@ final class CaseAttempts {
 
   /** The groups of faults that the next attempt goes without. */
   List<String> takeGroupsToOmit(int index) {
+    SuiteCase testCase = config.cases().get(index);
+    if (testCase.faults().isEmpty() || testCase.expectation() != SuiteCase.Expectation.VALID) {
+      return List.of();
+    }
     if (attempts(index).isEmpty()) {
       return avoidance(index).takeForNewCase();
     }
@@ -109,11 +112,13 @@ final class CaseAttempts {
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();
-    if (matcher.reproducesFinding(testCase, runs.getLast())) {
+    if (runs.stream().anyMatch(run -> matcher.reproducesFinding(testCase, run))) {
       return false;
     }
     boolean failsSuite =
-        runs.getLast().occurrences().stream().anyMatch(it -> matcher.quarantineOf(it).isEmpty());
+        runs.stream()
+            .flatMap(run -> run.occurrences().stream())
+            .anyMatch(it -> matcher.quarantineOf(it).isEmpty());
     int passed = CaseReport.countValid(runs);
     int notPassed = runs.size() - passed;
     // The more runs a replay needs, the more may go wrong, so each valid run earns one more retry.
@@ -121,13 +126,24 @@ final class CaseAttempts {
     return !failsSuite && passed < testCase.validRunLimit() && hasRetryLeft;
   }
 
+  /**
+   * Whether a replay should start beside its active runs. An open bug mostly shows in the first, so
+   * that one runs alone.
+   */
+  boolean needsReplayBeside(int index, int activeRuns) {
+    int passed = CaseReport.countValid(attempts(index));
+    return passed > 0
+        && shouldRetry(index)
+        && passed + activeRuns < config.cases().get(index).validRunLimit();
+  }
+
   /** The case with the seed of its next attempt. */
-  SuiteCase nextAttempt(int index) {
+  SuiteCase nextAttempt(int index, int activeRuns) {
     SuiteCase testCase = config.cases().get(index);
     // A retry after an error or an unknown verdict keeps its seed, unless the case is a replay.
     int usedSeeds =
         testCase.replay().isPresent()
-            ? attempts(index).size()
+            ? attempts(index).size() + activeRuns
             : CaseReport.countValid(attempts(index));
     return testCase.forNextAttempt(usedSeeds);
   }

@@ -1,4 +1,4 @@
-package minos.suite;
+package minos.suite.schedule;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * Chooses the faults that a run of one store goes without. Every fault stays, unless accepted
  * findings end most runs, and so hide all others.
  */
-public final class TriggerAvoidance {
+final class TriggerAvoidance {
   private static final int RETRIES_MAX = 4;
 
   /** For each accepted failure, the fault groups that may have caused it. */
@@ -22,7 +22,7 @@ public final class TriggerAvoidance {
   private boolean hasPassed;
 
   /** Notes a run that has ended, with the suspected groups of each accepted failure in it. */
-  public void add(boolean hadAllFaults, boolean isValid, List<List<String>> suspectedGroups) {
+  void add(boolean hadAllFaults, boolean isValid, List<List<String>> suspectedGroups) {
     suspects.addAll(suspectedGroups);
     hasPassed |= isValid;
     if (hadAllFaults) {
@@ -32,7 +32,7 @@ public final class TriggerAvoidance {
   }
 
   /** The groups to omit from the first run of a case; none for at least half of the cases. */
-  public List<String> takeForNewCase() {
+  List<String> takeForNewCase() {
     if (2 * failedFullRuns <= fullRuns || reducedCases >= fullRuns) {
       return List.of();
     }
@@ -43,12 +43,12 @@ public final class TriggerAvoidance {
   /**
    * A suite needs a case that passes, so until then, a failed one may run again with fewer faults.
    */
-  public boolean allowsRetry(int attempts) {
+  boolean allowsRetry(int attempts) {
     return !hasPassed && attempts <= RETRIES_MAX;
   }
 
   /** A few groups, such that each failure had one of them. */
-  public List<String> likeliestGroups() {
+  List<String> likeliestGroups() {
     List<String> chosen = new ArrayList<>();
     List<List<String>> left = new ArrayList<>(suspects);
     left.removeIf(List::isEmpty);

@@ -1,10 +1,9 @@
-package minos.cli.suite;
+package minos.suite.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.RequiredCases;
@@ -48,12 +47,11 @@ class CaseAttemptsTest {
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
     CaseAttempts attempts =
         new CaseAttempts(
-            new SuiteRunner.Config(
+            new SuiteConfig(
                 ONE_RETRY,
                 List.of(one),
                 Optional.empty(),
                 1,
-                RealTimeCapacity.ofThisMachine(OptionalInt.of(1)),
                 false,
                 false,
                 new FindingMatcher(FindingMemory.EMPTY, SampleCases.suite())));

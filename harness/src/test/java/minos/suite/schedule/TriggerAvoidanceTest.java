@@ -1,4 +1,4 @@
-package minos.suite;
+package minos.suite.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,0 +1,71 @@
+package minos.suite.schedule;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import minos.suite.CaseRunResult;
+import minos.suite.DurationForecast;
+import minos.suite.LongerRuns;
+import minos.suite.SuiteBudget;
+import minos.suite.SuiteCase;
+import minos.suite.finding.Symptom;
+import minos.suite.triage.FindingMatcher;
+
+/** Decides which cases fit into a suite's budget, from the runs so far. */
+final class CaseTimes {
+  private final SuiteConfig config;
+  private final DurationForecast forecast = new DurationForecast();
+  private final LongerRuns longerRuns;
+  private final Set<Symptom> symptomsToShrink = new HashSet<>();
+
+  CaseTimes(SuiteConfig config) {
+    this.config = config;
+    this.longerRuns = new LongerRuns(config.suite().requiredCases(), forecast);
+  }
+
+  boolean fitsBudget(SuiteCase testCase, Duration elapsed) {
+    SuiteBudget budget = new SuiteBudget(config.budget());
+    Duration end = elapsed.plus(longerRuns.timeNeeded(testCase));
+    return testCase.replay().isPresent()
+        ? budget.allowsReplay(elapsed, end)
+        : budget.allowsCase(end, symptomsToShrink.size());
+  }
+
+  /** The waiting cases that a run of this one should replace by running longer. */
+  List<Integer> casesToReplace(SuiteCase testCase, Stream<Integer> waiting, Duration elapsed) {
+    int count = longerRuns.countOfCasesToReplace(testCase);
+    while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count), elapsed)) {
+      count--;
+    }
+    return waiting
+        .filter(other -> longerRuns.canReplace(testCase, config.cases().get(other)))
+        .limit(count)
+        .toList();
+  }
+
+  void add(SuiteCase asRun, CaseRunResult attempt) {
+    // A real-time run ends at its first violation, so its duration would skew the forecast.
+    boolean endedEarly =
+        !asRun.isSimulated()
+            && attempt.ending() == CaseRunResult.Ending.INVALID
+            && asRun.expectation() == SuiteCase.Expectation.VALID;
+    if (!attempt.ending().isError() && !endedEarly) {
+      forecast.recordDuration(asRun, attempt.times().wallTime());
+    }
+    reserveTimeToShrink(asRun, attempt);
+  }
+
+  /**
+   * A quarantined finding gets time only if fewer than half of the cases must run, so that it takes
+   * no time from the must-run cases.
+   */
+  private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
+    boolean hasSpareTime = config.suite().requiredCases().minFraction() < 0.5;
+    FindingMatcher.unexpectedOccurrences(testCase, attempt).stream()
+        .filter(it -> config.shouldShrink() && config.matcher().needsShrinking(it))
+        .filter(it -> hasSpareTime || config.matcher().quarantineOf(it).isEmpty())
+        .forEach(it -> symptomsToShrink.add(it.symptom()));
+  }
+}
