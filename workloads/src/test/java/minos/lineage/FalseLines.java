@@ -72,7 +72,7 @@ final class FalseLines {
           truth.wasSometime(node, TrueState.State.DOWN, nanos - PROOF_DELAY_NANOS, nanos + 1);
       case ELECTED ->
           truth.wasSometime(node, TrueState.State.LEADS, nanos, nanos + LOG_RESOLUTION_NANOS)
-              && !(cause.kind() == Cause.Kind.LEADER_LACKED_IT && hadIt(node, nanos - 1));
+              && !(cause.kind() == Cause.Kind.LEADER_LACKED_IT && stillHasIt(node, nanos - 1));
       case ANSWERED -> hasTrueRole(step);
     };
   }
@@ -104,6 +104,16 @@ final class FalseLines {
     }
     return !answer.detail().contains("leader")
         || truth.wasSometime(node, TrueState.State.LEADS, start, end);
+  }
+
+  /** What a node has received, and not written, it loses when it goes down. */
+  private boolean stillHasIt(String node, long moment) {
+    return !truth.diskAt(node, moment).files().isEmpty()
+        || truth.deliveries().stream()
+            .anyMatch(it ->
+                it.to().equals(node)
+                    && it.nanos() <= moment
+                    && !truth.wasSometime(node, TrueState.State.DOWN, it.nanos(), moment));
   }
 
   private boolean hadIt(String node, long moment) {

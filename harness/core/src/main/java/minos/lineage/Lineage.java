@@ -11,6 +11,9 @@ import minos.sighting.MarkSighting.Kind;
 
 /** Where one write was, from its request to the wrong answer. In doubt, a node may have had it. */
 final class Lineage {
+  /** Too short for a node to restart and serve a request. */
+  private static final long ANSWER_DELAY_NANOS = 10_000_000;
+
   private final RunFacts run;
   private final MissingWrite missing;
   private final boolean seesLinks;
@@ -38,12 +41,18 @@ final class Lineage {
             .mapToLong(it -> it.invocation().time())
             .min()
             .orElse(Long.MAX_VALUE);
+    // A node may go down while its answer is on its way. The syncs of the recovery come too late.
+    long promised = missing.promisedNanos();
+    long decidedNanos =
+        run.crashOf(MissingWrite.nodeOf(missing.promise()), promised - ANSWER_DELAY_NANOS, promised)
+            .map(crash -> RunFacts.downNanos(crash) - 1)
+            .orElse(promised);
     run.sightings()
         .accept(it -> {
           boolean isVisible = it.kind() == Kind.RECEIVED ? seesLinks : seesFiles;
           boolean isRelevant =
               it.mark() == 0
-                  ? it.nanos() <= missing.promisedNanos()
+                  ? it.nanos() <= decidedNanos
                   : it.mark() == mark && (it.nanos() <= endNanos || it.kind() == Kind.RECEIVED);
           if (it.kind() == Kind.UNWATCHED
               || (isVisible && isRelevant && it.nanos() >= missing.startNanos())) {
@@ -53,6 +62,7 @@ final class Lineage {
   }
 
   boolean seesLinks() {
+
     return seesLinks;
   }
 
@@ -162,6 +172,24 @@ final class Lineage {
             it.kind().isDiscard()
                 && certain(Kind.WRITTEN, node).isPresent()
                 && !mayHaveHiddenCopy(node));
+  }
+
+  /** Whether the node had never synced the write by some time, and had it in no file then. */
+  boolean hadNoCopyOnDisk(String node, long nanos) {
+    List<Kind> inFiles =
+        sightings.stream()
+            .filter(it ->
+                it.node().equals(node)
+                    && it.mark() != 0
+                    && it.kind() != Kind.RECEIVED
+                    && it.nanos() <= nanos)
+            .map(MarkSighting::kind)
+            .toList();
+    return seesFiles
+        && !mayHaveHiddenCopy(node)
+        && !inFiles.contains(Kind.SYNCED)
+        && !inFiles.contains(Kind.OUT_OF_SIGHT)
+        && (inFiles.isEmpty() || inFiles.getLast().isDiscard());
   }
 
   /** When a node wrote the value to a file that had it already. */

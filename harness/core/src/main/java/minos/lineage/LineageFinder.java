@@ -22,6 +22,9 @@ import minos.sighting.MarkSighting.Kind;
 
 /** Finds the cause of a run's first contradiction. Later ones are often only its consequences. */
 public final class LineageFinder {
+  /** Each attempt reads all sightings. */
+  private static final int EXPLAINED_MAX = 5;
+
   private final RunFacts run;
   private final Sight sight;
   private final Leaders leaders;
@@ -40,20 +43,34 @@ public final class LineageFinder {
 
   public static Optional<Cause> causeOfFirst(
       Stream<Counterexample> counterexamples, RunFacts run, Sight sight) {
-    List<Counterexample> all = counterexamples.toList();
+    List<Counterexample> inGivenOrder = counterexamples.toList();
+    List<Counterexample> all =
+        inGivenOrder.stream()
+            .sorted(Comparator.comparingLong(it -> MissingWrite.end(it.refused())))
+            .toList();
     Function<Counterexample, Cause> explainer =
         it -> new LineageFinder(run, sight, it.refused()).explain(it);
     Optional<Cause> first =
-        all.stream()
-            .min(Comparator.comparingLong(it -> MissingWrite.end(it.refused())))
-            .map(explainer);
+        all.stream().findFirst().map(it -> explainWithLater(it, all, explainer));
     // Reports show the smallest contradiction, so its write is the better example of the same
     // cause.
-    return all.stream()
+    return inGivenOrder.stream()
         .min(Comparator.comparingInt(it -> it.core().size()))
         .map(explainer)
         .filter(it -> it.kind() == first.orElseThrow().kind())
         .or(() -> first);
+  }
+
+  /** If the first contradiction names no write to follow, a later one with the same anomaly may. */
+  private static Cause explainWithLater(
+      Counterexample first, List<Counterexample> all, Function<Counterexample, Cause> explainer) {
+    return all.stream()
+        .filter(it -> it.certificate().anomalyName().equals(first.certificate().anomalyName()))
+        .limit(EXPLAINED_MAX)
+        .map(explainer)
+        .filter(it -> it.kind() != Cause.Kind.UNEXPLAINED || !it.subject().isEmpty())
+        .findFirst()
+        .orElseGet(() -> explainer.apply(first));
   }
 
   private Cause explain(Counterexample counterexample) {

@@ -56,7 +56,19 @@ record MissedWriteCause(
     if (crashOf(source()).isPresent()) {
       return Kind.RESTARTED_WITHOUT_IT;
     }
+    if (wasAckedByReplacedLeader()) {
+      return Kind.FORMER_LEADER_ACKED;
+    }
     return lineage.certainlyHad(source()) ? Kind.HOLDER_ANSWERED : Kind.UNEXPLAINED;
+  }
+
+  private boolean wasAckedByReplacedLeader() {
+    String node = MissingWrite.nodeOf(missing.promise());
+    return leaders.electionAt(missing.startNanos()).filter(it -> it.node().equals(node)).isPresent()
+        && leaders
+            .electionAt(missing.promisedNanos())
+            .filter(it -> !it.node().equals(node))
+            .isPresent();
   }
 
   long receivedCopies() {
@@ -77,15 +89,28 @@ record MissedWriteCause(
   }
 
   private boolean lostUnsyncedCopy(String node) {
-    boolean wasOnlyInMemory =
-        lineage.certainlyHad(node) && lineage.lacksInFiles(MarkSighting.Kind.WRITTEN, node);
-    return lineage.lacksInFiles(MarkSighting.Kind.SYNCED, node)
-        && (lineage.discardAt(node).isPresent() || (wasOnlyInMemory && crashOf(node).isPresent()));
+    // A later compare-and-set may put the same bytes into its files, so the time of the crash
+    // counts.
+    return lostInCrash(node, MissingWrite.end(wrong))
+        || (lineage.lacksInFiles(MarkSighting.Kind.SYNCED, node)
+            && lineage.discardAt(node).isPresent());
+  }
+
+  private boolean lostInCrash(String node, long untilNanos) {
+    return crashOf(node)
+            .map(RunFacts::downNanos)
+            .filter(down ->
+                down <= untilNanos
+                    && lineage.mayHaveReceived(node, down)
+                    && lineage.hadNoCopyOnDisk(node, down))
+            .isPresent()
+        && lineage.certainlyHad(node);
   }
 
   private boolean certainlyKept(String node) {
     return lineage.certain(MarkSighting.Kind.WRITTEN, node).isPresent()
-        && lineage.discardAt(node).isEmpty();
+        && lineage.discardAt(node).isEmpty()
+        && !lostUnsyncedCopy(node);
   }
 
   String answerer() {
@@ -103,7 +128,10 @@ record MissedWriteCause(
         .filter(leader ->
             role == AnsweringRole.FOLLOWER
                 && laterReads()
-                    .anyMatch(it -> MissingWrite.nodeOf(it).equals(leader) && isWrongToo(it)))
+                    .anyMatch(it ->
+                        MissingWrite.nodeOf(it).equals(leader)
+                            && isWrongToo(it)
+                            && AnsweringRole.of(it, leaders, run) == AnsweringRole.LEADER))
         .orElse(answerer());
   }
 
@@ -142,10 +170,16 @@ record MissedWriteCause(
         .findFirst();
   }
 
-  /** The first election of a node that the write had not reached. */
+  /**
+   * The first election of a node that the write had not reached, or that had lost it before a sync.
+   */
   Optional<Leaders.Change> leaderWithoutIt() {
     return Stream.concat(laterElections().stream(), lateElection().stream())
-        .filter(it -> lacked(it.node(), it.nanos()))
+        .filter(it ->
+            lacked(it.node(), it.nanos())
+                || (lostInCrash(it.node(), it.nanos())
+                    && lineage.hadNoCopyOnDisk(it.node(), it.nanos())
+                    && !isSeenLater()))
         .findFirst();
   }
 

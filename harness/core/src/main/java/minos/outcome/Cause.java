@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import minos.outcome.stack.Signature;
 
 /**
  * Why a store contradicted itself, as far as Minos saw it. A cause never changes a verdict.
@@ -42,6 +44,7 @@ public record Cause(
     DISCARDED_FROM_FILES("a node had it in a file, and lost it there"),
     RESTARTED_WITHOUT_IT("a node restarted, and answered without it"),
     NEW_LEADER_ANSWERED("a new leader answered without it"),
+    FORMER_LEADER_ACKED("a former leader acknowledged it"),
     HOLDER_ANSWERED("a node that had it answered without it"),
     UNEXPLAINED("unexplained");
 
@@ -53,6 +56,13 @@ public record Cause(
 
     public String title() {
       return title;
+    }
+
+    /** What identifies a contradiction with this cause; empty if it is unexplained. */
+    public Optional<Signature> signature() {
+      return this == UNEXPLAINED
+          ? Optional.empty()
+          : Optional.of(new Signature(label(this), /* frames= */ List.of()));
     }
   }
 

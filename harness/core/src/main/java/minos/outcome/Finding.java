@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.aggregate.CheckFindings;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.outcome.stack.ErrorReport;
@@ -103,9 +104,35 @@ public record Finding(
     return kind() == Kind.CONTRADICTION ? Symptoms.classOf(signature) : signature;
   }
 
+  /** What identifies it in a quarantine: for a contradiction its cause, otherwise its signature. */
+  public Signature identity(String workload) {
+    return evidence
+        .cause()
+        .flatMap(it -> it.kind().signature())
+        .or(() -> genericSignature(workload).map(Signature::asWeak))
+        .orElse(signature);
+  }
+
+  /** What the finding looks like, if many bugs look the same. */
+  public Optional<Signature> genericSignature(String workload) {
+    if (kind() != Kind.CONTRADICTION && hasSpecificSignature()) {
+      return Optional.empty();
+    }
+    Signature symptom = symptomClass();
+    // An unclassified anomaly says too little, so here the workload is part of the symptom.
+    return Optional.of(
+        symptom.reason().equals(CheckFindings.DEFAULT_ANOMALY)
+            ? new Signature(symptom.reason() + " in " + workload, /* frames= */ List.of())
+            : symptom);
+  }
+
   /** A one-line title, such as {@code crash 3f2a91c0: KeyError: N, in apply, recover}. */
   public String title() {
-    return "%s %s: %s".formatted(kind().displayName(), fingerprint(), signature.describe());
+    return title(signature);
+  }
+
+  public String title(Signature identity) {
+    return "%s %s: %s".formatted(kind().displayName(), identity.fingerprint(), identity.describe());
   }
 
   /** Describes the history counterexample, if any, or returns the first reason. */

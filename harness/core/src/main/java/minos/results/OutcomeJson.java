@@ -50,6 +50,7 @@ final class OutcomeJson {
         .put("title", cause.kind().title())
         .put("write", cause.subject())
         .put("blindSpot", cause.blindSpot());
+    cause.kind().signature().ifPresent(it -> node.put("fingerprint", it.fingerprint()));
     write(cause.steps(), node.putArray("steps"));
     write(cause.unseen(), node.putArray("notSeen"));
   }

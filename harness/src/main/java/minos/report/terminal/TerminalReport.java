@@ -162,9 +162,17 @@ public final class TerminalReport {
   }
 
   private static List<String> findings(RunReport run, int columns) {
+    String workload = run.test().clients().workload();
+    Stream<String> contradiction =
+        run.outcome().distinctFindings().stream()
+            .filter(it -> it.kind() == Finding.Kind.CONTRADICTION)
+            .limit(1)
+            .map(it -> it.title(it.identity(workload)));
+    Stream<String> others =
+        run.serverFindings().stream().map(it -> it.title(it.identity(workload)));
     return labelled(
         "finding",
-        run.serverFindings().stream().map(Finding::title).map(Paint::harmless).toList(),
+        Stream.concat(contradiction, others).distinct().map(Paint::harmless).toList(),
         columns);
   }
 

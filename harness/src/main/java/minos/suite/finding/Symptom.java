@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import minos.check.aggregate.CheckFindings;
 import minos.outcome.Cause;
 import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
@@ -22,36 +21,15 @@ public record Symptom(
   private static final Pattern JAVA_PACKAGE =
       Pattern.compile("(?<![\\w./-])(?:javax?|org|com|io|net)\\.[a-z0-9_.]+\\.(?=[A-Z])");
 
-  /** A contradiction is identified by its cause, and other findings by their signatures. */
   public static Symptom of(Finding finding, String store, String workload) {
-    Signature signature =
-        finding
-            .evidence()
-            .cause()
-            .map(Cause::kind)
-            .filter(kind -> kind != Cause.Kind.UNEXPLAINED)
-            .map(kind -> new Signature(Cause.label(kind), /* frames= */ List.of()))
-            .or(() -> genericSignature(finding, workload).map(Signature::asWeak))
-            .orElse(finding.signature());
-    return new Symptom(store, finding.kind(), signature, /* needsFaultsToIdentify= */ false);
+
+    return new Symptom(
+        store, finding.kind(), finding.identity(workload), /* needsFaultsToIdentify= */ false);
   }
 
   /** The signature that version 0.5.0 gave to a finding, if it was another one. */
   public static Optional<Signature> formerSignature(Finding finding, String workload) {
-    return genericSignature(finding, workload).or(finding::formerSignature);
-  }
-
-  /** What a finding looks like, if many bugs look the same. */
-  private static Optional<Signature> genericSignature(Finding finding, String workload) {
-    if (finding.kind() != Finding.Kind.CONTRADICTION && finding.hasSpecificSignature()) {
-      return Optional.empty();
-    }
-    Signature signature = finding.symptomClass();
-    // An unclassified anomaly says too little, so here the workload is part of the symptom.
-    return Optional.of(
-        signature.reason().equals(CheckFindings.DEFAULT_ANOMALY)
-            ? new Signature(signature.reason() + " in " + workload, /* frames= */ List.of())
-            : signature);
+    return finding.genericSignature(workload).or(finding::formerSignature);
   }
 
   /** Whether different bugs are likely to share it. */
