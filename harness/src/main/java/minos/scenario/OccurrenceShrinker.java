@@ -1,5 +1,6 @@
 package minos.scenario;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import minos.cluster.SystemUnderTest;
@@ -7,6 +8,7 @@ import minos.execution.TemporaryResultsFolder;
 import minos.fault.schedule.FaultScript;
 import minos.outcome.Finding;
 import minos.results.FileAccessException;
+import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.Scenario;
 import minos.run.Test;
@@ -23,11 +25,16 @@ import minos.suite.finding.Symptom;
 public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
 
+  /** An occurrence with its scenario, and the smaller run that has failed, if any. */
+  public record Result(Occurrence occurrence, Optional<FinishedRun> run) {}
+
   /**
    * Returns the occurrence (a finding, as seen in one run) with a scenario attached. The scenario
    * is the whole run if no smaller run fails before the deadline.
+   *
+   * @param results receives the shrunk run
    */
-  public Occurrence shrink(Occurrence occurrence) throws FileAccessException {
+  public Result shrink(Occurrence occurrence, Path results) throws FileAccessException {
     if (deadline.hasExpired()) {
       return withWholeRun(occurrence, /* passedRuns= */ 0);
     }
@@ -48,10 +55,19 @@ public record OccurrenceShrinker(
                   deadline,
                   RealTrials.Listener.NONE);
 
-      return shrunk
-          .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
-          .map(it -> withShrunkRun(it, shrunk, occurrence))
-          .orElseGet(() -> withWholeRun(occurrence, /* passedRuns= */ (int) shrunk.runCount()));
+      Optional<FinishedRun> smallest = shrunk.result().smallest().recording();
+      if (smallest.isEmpty()) {
+        return withWholeRun(occurrence, /* passedRuns= */ (int) shrunk.runCount());
+      }
+      Scenario scenario =
+          shrunk
+              .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
+              .orElseThrow();
+      return new Result(
+          withShrunkRun(scenario, shrunk, occurrence),
+          Optional.of(
+              tempFolder.moveToResults(
+                  smallest.get(), "Shrunk from " + recorded.folder().path() + ".", results)));
     }
   }
 
@@ -69,7 +85,7 @@ public record OccurrenceShrinker(
    *
    * @param passedRuns the number of smaller runs that were tried and did not fail
    */
-  private Occurrence withWholeRun(Occurrence occurrence, int passedRuns) {
+  private Result withWholeRun(Occurrence occurrence, int passedRuns) {
     Test test = recorded.testWithoutUnusedBallast();
     Optional<FaultScript> faults =
         RecordedFailure.schedule(recorded, system)
@@ -81,7 +97,7 @@ public record OccurrenceShrinker(
     Scenario scenario =
         Scenario.of(
             scripted, /* failedRuns= */ 0, /* runs= */ passedRuns, /* finding= */ Optional.empty());
-    return occurrence.withScenario(Optional.of(scenario));
+    return new Result(occurrence.withScenario(Optional.of(scenario)), /* run= */ Optional.empty());
   }
 
   private static Occurrence withShrunkRun(

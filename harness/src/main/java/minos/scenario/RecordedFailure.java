@@ -155,7 +155,7 @@ public record RecordedFailure(
         new RealTrials<>(
             isForSuite ? originalRun.asScenario() : originalRun,
             replaysRecordedOperations,
-            parallelism(),
+            parallelism(system, run.test()),
             deadline,
             schedule -> new ShrinkCandidateRun(context, schedule),
             progress);
@@ -187,10 +187,10 @@ public record RecordedFailure(
    * The number of parallel runs: one per core in containers, and two per core otherwise, since
    * programs mostly wait. Always 1 if the system allows no parallel runs.
    */
-  public int parallelism() {
-    World world = run.test().deployment().world();
+  public static int parallelism(SystemUnderTest system, Test test) {
+    World world = test.deployment().world();
     int cores = Runtime.getRuntime().availableProcessors();
-    if (!run.system().runsSideBySide(world)) {
+    if (!system.runsSideBySide(world)) {
       return 1;
     }
     return world.runsImages() ? cores : 2 * cores;

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.suite.finding.Night;
 
 /** Merges the reports of shards into one. */
 public final class ShardMerger {
@@ -34,6 +35,7 @@ public final class ShardMerger {
       long distinctCommits =
           Stream.of(firstReport, shardReport)
               .flatMap(it -> it.findingSummary().commit().stream())
+              .map(commit -> commit.replace(Night.DIRTY, ""))
               .distinct()
               .count();
       if (distinctCommits > 1) {

@@ -13,6 +13,7 @@ import minos.generate.Seed;
 import minos.local.ShellText;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
+import minos.suite.finding.CaseSetup;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
 
@@ -231,6 +232,10 @@ public record SuiteCase(
 
   public String option(String name) {
     return options.getOrDefault(name, "");
+  }
+
+  public CaseSetup setup() {
+    return CaseSetup.of(option(WORKLOAD), option(RunOptions.NODES.name()), variables());
   }
 
   public long seed() {

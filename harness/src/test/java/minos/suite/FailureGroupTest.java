@@ -51,7 +51,9 @@ class FailureGroupTest {
   void have_one_card_in_each_report() {
     SuiteReport report = SampleCases.suite(failed("a", "11111111"), failed("c", "11111111"));
 
-    for (String page : List.of(HtmlSummary.render(report, ""), MarkdownSummary.of(report))) {
+    for (String page :
+        List.of(
+            HtmlSummary.render(report, "", any -> Optional.empty()), MarkdownSummary.of(report))) {
       assertEquals(
           1,
           Pattern.compile("lost write after kill, fingerprint").matcher(page).results().count(),

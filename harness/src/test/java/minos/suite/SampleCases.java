@@ -43,6 +43,11 @@ public final class SampleCases {
   }
 
   public static CaseRunResult attempt(CaseRunResult.Ending ending, String... why) {
+    return attempt(ending, List.of("kill"), why);
+  }
+
+  public static CaseRunResult attempt(
+      CaseRunResult.Ending ending, List<String> faultGroups, String... why) {
     return new CaseRunResult(
         ending,
         List.of(why),
@@ -62,7 +67,7 @@ public final class SampleCases {
             OptionalLong.of(4200),
             new CaseRunResult.FaultCounts(4, 4, 3),
             Map.of("kill", 812L),
-            List.of("kill"),
+            faultGroups,
             Map.of("led-after-diff", 2),
             List.of("crashes"),
             false),

@@ -222,10 +222,12 @@ public final class RealTrials<R> implements Trials {
 
   private CandidateBatches.Batch<R> repeat(
       RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
+    int usedSeeds = (int) runs.finishedRuns();
     return runs.run(
         IntStream.rangeClosed(1, times)
             .mapToObj(number -> {
-              int seedOffset = schedule.generatedLoadDuration().isEmpty() ? 0 : number;
+              // Seeds that have already failed would overstate how often the schedule does.
+              int seedOffset = schedule.generatedLoadDuration().isEmpty() ? 0 : usedSeeds + number;
               return reseed("the same again", schedule, seedOffset);
             })
             .iterator(),

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import minos.local.Folders;
 import minos.results.FileAccessException;
@@ -43,6 +44,9 @@ public record CiReportFolder(Path path) {
 
   /** Removes an earlier report, and no other files. */
   void clear() throws FileAccessException {
+    if (exists()) {
+      new ShrunkRuns(path).clear();
+    }
     try {
       if (exists() && Files.isDirectory(failedRuns())) {
         Folders.delete(failedRuns());
@@ -60,9 +64,13 @@ public record CiReportFolder(Path path) {
    *
    * @param results the folder of the runs
    */
-  void write(SuiteReport report, Path results) throws FileAccessException {
+  void write(SuiteReport report, Path results, Optional<ShrunkRuns> shrunkRuns)
+      throws FileAccessException {
     clear();
     FileAccessException.writeUserFileOrThrow(path, Files::createDirectories);
+    if (shrunkRuns.isPresent()) {
+      new ShrunkRuns(path).addAll(shrunkRuns.get());
+    }
     writeReports(new RunFolder(path), report, FAILED_RUNS + "/");
     List<String> failed =
         report.casesFailingSuite().stream()
@@ -84,7 +92,8 @@ public record CiReportFolder(Path path) {
       throws FileAccessException {
     folder.write(SUITE_JSON, SuiteJson.format(report));
     folder.write(JUNIT_XML, JUnitXml.of(report));
-    folder.write(INDEX, HtmlSummary.render(report, runsPrefix));
+    folder.write(
+        INDEX, HtmlSummary.render(report, runsPrefix, new ShrunkRuns(folder.path())::link));
     folder.write(SUMMARY, MarkdownSummary.of(report));
   }
 

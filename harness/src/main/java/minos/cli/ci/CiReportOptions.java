@@ -74,8 +74,14 @@ public final class CiReportOptions {
    * @param results the folder of the runs
    */
   public void write(SuiteReport report, Path results, Console console) throws FileAccessException {
+    write(report, results, /* shrunkRuns= */ Optional.empty(), console);
+  }
+
+  public void write(
+      SuiteReport report, Path results, Optional<ShrunkRuns> shrunkRuns, Console console)
+      throws FileAccessException {
     if (this.reportFolder != null) {
-      new CiReportFolder(this.reportFolder).write(report, results);
+      new CiReportFolder(this.reportFolder).write(report, results, shrunkRuns);
     }
     write(junitXml, JUnitXml.of(report));
     write(markdown, MarkdownSummary.of(report));

@@ -19,8 +19,7 @@ import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
 /**
- * Repeats a test with consecutive seeds. Simulated runs may execute in parallel, which affects
- * neither their results nor the reporting order.
+ * Repeats a test with consecutive seeds. Runs may execute in parallel, and are reported in order.
  */
 public final class RepeatedRuns {
 
@@ -50,7 +49,7 @@ public final class RepeatedRuns {
    * Creates a series of runs.
    *
    * @param firstRequest the request for the first seed
-   * @param threads the number of parallel runs; 1 for runs in real time
+   * @param threads the number of parallel runs
    * @param listener receives the events of every run, concurrently if runs are parallel
    */
   public RepeatedRuns(RunRequest firstRequest, int count, int threads, RunListener listener) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
@@ -23,6 +24,7 @@ import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
 import minos.results.FileAccessException;
 import minos.results.Scenario;
+import minos.scenario.RecordedFailure;
 import minos.time.Durations;
 import minos.time.RealTime;
 import minos.untested.NotTested;
@@ -43,8 +45,10 @@ record ScenarioReplay(Console console, Scenario scenario) {
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
     // Spare runs make up for unknown verdicts, which would make git bisect skip the commit.
     int spareRuns = requestedRuns.isEmpty() ? plannedRuns / 4 : 0;
+    // As many at a time as when the rate of the scenario was measured.
+    int threads = RecordedFailure.parallelism(firstRequest.system(), firstRequest.test());
     RepeatedRuns runs =
-        new RepeatedRuns(firstRequest, plannedRuns + spareRuns, /* threads= */ 1, RunListener.NONE);
+        new RepeatedRuns(firstRequest, plannedRuns + spareRuns, threads, RunListener.NONE);
     ConsoleTestRun.handleCtrlC(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
@@ -53,7 +57,11 @@ record ScenarioReplay(Console console, Scenario scenario) {
     List<Validity> verdicts = new ArrayList<>();
     List<List<Finding>> findingsByFailedRun = new ArrayList<>();
     List<List<NotTested>> notTested = new ArrayList<>();
+    AtomicBoolean isDecided = new AtomicBoolean();
     runs.run(result -> {
+      if (isDecided.get() && result.validity() != Validity.INVALID) {
+        return; // a spare run that was cut short
+      }
       console.say(
           "%3d of %d  %-16s %s"
               .formatted(
@@ -86,6 +94,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
       int conclusiveRuns =
           Collections.frequency(verdicts, Validity.VALID) + findingsByFailedRun.size();
       if (hasReproduced || conclusiveRuns == plannedRuns) {
+        isDecided.set(true);
         runs.stop();
       }
     });

@@ -44,7 +44,9 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
   private int shrink(RecordedRun recorded, RecordedFailure failure) throws FileAccessException {
     Finding targetFinding = failure.targetFinding();
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
-    progress.printHeader(failure.originalRun(), failure.parallelism());
+    progress.printHeader(
+        failure.originalRun(),
+        RecordedFailure.parallelism(failure.run().system(), failure.run().test()));
     progress.printLine(
         "each smaller run must still show the " + Paint.harmless(targetFinding.title()));
     try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {

@@ -1,14 +1,11 @@
 package minos.cli.suite;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.local.LocalProgram;
-import minos.suite.SuiteCase;
-import minos.suite.SuitePlan;
 
 /**
  * The commit under test. Pre-merge CI derives its seeds from the hash, so they differ per change
@@ -31,17 +28,6 @@ record CurrentCommit(String hash) {
   private static final Duration GIT_TIMEOUT = Duration.ofSeconds(5);
   private static final int NIGHT_HEX_DIGITS = 5;
   private static final int DIGITS_SHOWN = 8;
-
-  /**
-   * Returns the current commit of the repository that holds the {@code --program} file. Without
-   * such a file, uses the working folder.
-   */
-  static Optional<String> hashFor(SuitePlan plan) {
-    File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
-    // resolveSibling("") is like getParent(), but never null.
-    Path folder = program.isFile() ? program.toPath().resolveSibling("") : Path.of("");
-    return find(System.getenv(), folder).map(CurrentCommit::hash);
-  }
 
   /** Reads the commit from CI variables, or else from git; empty outside a repository. */
   static Optional<CurrentCommit> find(Map<String, String> environment, Path folder) {

@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import minos.cli.BadArguments;
+import minos.cli.ci.CiReportFolder;
+import minos.cli.ci.ShrunkRuns;
 import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -32,6 +34,7 @@ import minos.suite.triage.Triage;
  */
 record FindingsFolder(Path path, boolean isNamedByUser) {
   private static final String README = "README.md";
+  private static final String RUN = "run";
 
   /** Matches {@code /home/ci/src/} in {@code /home/ci/src/log.c:7}; group 1 is {@code /home}. */
   private static final Pattern ABSOLUTE_FOLDER =
@@ -110,6 +113,25 @@ record FindingsFolder(Path path, boolean isNamedByUser) {
     return result.report();
   }
 
+  /** Keeps the runs that were shrunk tonight, and hands the others to tonight's page. */
+  void exchangeShrunkRuns(SuiteReport report, ShrunkRuns tonight) throws FileAccessException {
+    if (report.request().shard().isPresent()) {
+      return; // merging does it
+    }
+    for (TrackedFinding finding : report.findingSummary().findings()) {
+      Path kept = path.resolve(finding.fingerprint()).resolve(RUN);
+      Path shown = tonight.folderOf(finding.key());
+
+      if (Files.isDirectory(shown)) {
+        ShrunkRuns.replace(kept, shown);
+        // Logs are large and have paths of this machine, and some teams commit their findings.
+        new RunFolder(kept).write(".gitignore", "*\n");
+      } else {
+        CiReportFolder.copy(kept, shown);
+      }
+    }
+  }
+
   private void write(TrackedFinding original) throws FileAccessException {
     Occurrence sample = original.sampleOccurrence();
     TrackedFinding finding =
@@ -129,6 +151,7 @@ record FindingsFolder(Path path, boolean isNamedByUser) {
    */
   private void remove(TrackedFinding merged) throws FileAccessException {
     Path folder = path.resolve(merged.fingerprint());
+    ShrunkRuns.delete(folder.resolve(RUN));
     for (String name : List.of(StoredJsonFormat.FINDING.fileName(), Scenario.FILE, README)) {
       FileAccessException.writeUserFileOrThrow(folder.resolve(name), Files::deleteIfExists);
     }

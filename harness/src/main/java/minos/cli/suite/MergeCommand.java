@@ -11,6 +11,7 @@ import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ci.CiReportFolder;
 import minos.cli.ci.CiReportOptions;
+import minos.cli.ci.ShrunkRuns;
 import minos.cli.options.ResultsOption;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -81,24 +82,31 @@ public final class MergeCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException {
     reports.invalidateOldReports();
     List<SuiteReport> shardReports = new ArrayList<>();
+    List<ShrunkRuns> shrunkRuns = new ArrayList<>();
     for (Path shard : shardFolders) {
       CiReportFolder ciFolder = new CiReportFolder(shard);
       SuiteFolder suite =
           ciFolder.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard);
       shardReports.add(suite.read());
+      shrunkRuns.add(suite.shrunkRuns());
     }
     SuiteReport merged =
         ArgumentChecks.parseOrReject(/* prefix= */ "", () -> ShardMerger.merge(shardReports));
     results.prepareFolder(console);
-    SuiteReport withFindings =
-        findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
+    FindingsFolder findingsFolder = findings.folder(results.folder(), merged.request().suite());
+    SuiteReport withFindings = findingsFolder.recordNight(merged);
     for (int i = 0; i < shardReports.size(); i++) {
       CiReportFolder ciFolder = new CiReportFolder(shardFolders.get(i));
       copyRuns(
           ciFolder.exists() ? ciFolder.failedRuns() : shardFolders.get(i), shardReports.get(i));
     }
-    return SuiteFolder.create(results.folder(), merged.request().suite(), merged.started())
-        .finish(withFindings, reports, results.folder(), console);
+    SuiteFolder folder =
+        SuiteFolder.create(results.folder(), merged.request().suite(), merged.started());
+    for (ShrunkRuns ofShard : shrunkRuns) {
+      folder.shrunkRuns().addAll(ofShard);
+    }
+    findingsFolder.exchangeShrunkRuns(withFindings, folder.shrunkRuns());
+    return folder.finish(withFindings, reports, results.folder(), console);
   }
 
   private static SuiteFolder newestSuite(Path results) throws BadArguments, FileAccessException {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cluster.Deployment;
+import minos.cluster.SystemUnderTest;
 import minos.outcome.Finding;
 import minos.quarantine.Quarantine;
 import minos.results.FileAccessException;
@@ -22,6 +23,7 @@ import minos.run.Test;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import minos.suite.SuiteShard;
+import minos.suite.finding.CaseSetup;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.TrackedFinding;
 
@@ -80,7 +82,9 @@ record ReplayCases(
             .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(recorded.world().label()))
             .max(Comparator.comparing(testCase -> flaws(testCase).equals(recorded.flaws())))
             .orElse(null);
-    if (templateCase == null || isQuarantinedByCase(finding)) {
+    if (templateCase == null
+        || isQuarantinedByCase(finding)
+        || changesSettings(finding, recorded, templateCase)) {
       return List.of();
     }
     return List.of(asCase(finding, scenario, templateCase).withValidRunLimit(replayCount(finding)));
@@ -92,6 +96,32 @@ record ReplayCases(
    */
   private boolean isQuarantinedByCase(TrackedFinding finding) {
     return quarantine.stream().anyMatch(finding::hasCaseQuarantine);
+  }
+
+  /**
+   * Whether the suite sets a variable to another value than the failed run had. Passes would then
+   * prove nothing.
+   */
+  private boolean changesSettings(
+      TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
+    SystemUnderTest system = parser.system(templateCase);
+    Map<String, String> before = new HashMap<>(system.variables());
+    before.putAll(recorded.variables());
+    return sharedVariables(finding, templateCase).entrySet().stream()
+        .filter(it ->
+            !CaseSetup.namesBuild(it.getValue())
+                && system.secrets().mask(it.getValue()).equals(it.getValue()))
+        .anyMatch(it -> !it.getValue().equals(before.get(it.getKey())));
+  }
+
+  /** The values that all cases of the store have, such as those of {@code --var}. */
+  private Map<String, String> sharedVariables(TrackedFinding finding, SuiteCase templateCase)
+      throws BadArguments {
+    Map<String, String> shared = new HashMap<>(templateCase.variables());
+    shared.keySet().removeAll(parser.suiteSettings(templateCase).variedVariables().keySet());
+    regularCasesOfStore(finding)
+        .forEach(testCase -> shared.entrySet().retainAll(testCase.variables().entrySet()));
+    return shared;
   }
 
   private static int replayCount(TrackedFinding finding) {
@@ -158,20 +188,17 @@ record ReplayCases(
    */
   private Map<String, String> variables(
       TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
-    Map<String, String> sharedByAllCases = new HashMap<>(templateCase.variables());
+
     Map<String, List<String>> offeredValuesByName =
         parser.suiteSettings(templateCase).variedVariables();
-    sharedByAllCases.keySet().removeAll(offeredValuesByName.keySet());
-    regularCasesOfStore(finding)
-        .forEach(
-            testCase -> sharedByAllCases.entrySet().retainAll(testCase.variables().entrySet()));
+
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
     // Replace values that the store no longer offers, so that removing a buggy one counts as a fix.
     offeredValuesByName.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
-    values.putAll(sharedByAllCases);
+    values.putAll(sharedVariables(finding, templateCase));
     return values;
   }
 

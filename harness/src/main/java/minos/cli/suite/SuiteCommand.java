@@ -266,13 +266,14 @@ public final class SuiteCommand implements Callable<Integer> {
     results.prepareFolder(console);
     Optional<SuiteReport> baselineReport =
         baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline));
-    Optional<String> commit = CurrentCommit.hashFor(loaded.plan());
+    FindingsFolder findingsFolder = findings.folder(results.folder(), plan.suite());
+    TestedSources sources = TestedSources.of(loaded.plan(), findingsFolder.path());
     Optional<SuiteFolder> resumedFolder =
         resume
             ? SuiteFolder.findUnfinished(
-                results.folder(), request, commit, Optional.ofNullable(budget))
+                results.folder(), request, sources, Optional.ofNullable(budget))
             : Optional.empty();
-    FindingsFolder findingsFolder = findings.folder(results.folder(), plan.suite());
+
     FindingMemory pastFindings = findingsFolder.read();
     Instant now = WallClock.now();
     SuiteFolder folder =
@@ -291,11 +292,11 @@ public final class SuiteCommand implements Callable<Integer> {
     SuiteReport baseReport =
         resumedFolder.isPresent()
             ? folder.read().resumedWithBudget(Optional.ofNullable(budget))
-            : emptyReport(request, now);
+            : emptyReport(request, sources, now);
     SuiteReport initialReport =
         baseReport.with(
             cases.stream().map(testCase -> CaseReport.notRun(testCase, "not started yet")).toList(),
-            FindingSummary.of(commit, loaded.quarantine()));
+            FindingSummary.of(sources.commit(), loaded.quarantine()));
     CaseRunFactory runFactory =
         new CaseRunFactory(
             parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
@@ -320,7 +321,8 @@ public final class SuiteCommand implements Callable<Integer> {
               runnerConfig,
               runner,
               new SuiteShrinker(runnerConfig, parser, results.folder(), printer),
-              findingsFolder);
+              findingsFolder,
+              folder.shrunkRuns());
       InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
       return folder.finish(
           execution.run(initialReport, attempts, baselineReport),
@@ -338,13 +340,14 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private static SuiteReport emptyReport(SuiteReport.Request request, Instant started) {
+  private static SuiteReport emptyReport(
+      SuiteReport.Request request, TestedSources sources, Instant started) {
     return new SuiteReport(
         request,
         started,
         Duration.ZERO,
         /* complete= */ false,
-        SuiteReportBuilder.softwareVersions(),
+        sources.addedTo(SuiteReportBuilder.softwareVersions()),
         /* problems= */ List.of(),
         /* cases= */ List.of(),
         FindingSummary.NONE);
@@ -387,7 +390,7 @@ public final class SuiteCommand implements Callable<Integer> {
           "resuming %s, where %,d runs have ended"
               .formatted(resumedFolder.get().path(), attempts.size()));
     } else if (resume) {
-      console.say("no interrupted suite found; starting over");
+      console.say("no interrupted suite has these cases and sources; starting over");
     }
   }
 }

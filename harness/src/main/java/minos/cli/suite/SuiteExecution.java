@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.cli.BadArguments;
+import minos.cli.ci.ShrunkRuns;
 import minos.quarantine.Quarantine;
 import minos.results.FileAccessException;
 import minos.suite.CaseReport;
@@ -17,7 +18,11 @@ import minos.suite.schedule.SuiteConfig;
  * failures, and compares the findings with earlier executions.
  */
 record SuiteExecution(
-    SuiteConfig config, SuiteRunner runner, SuiteShrinker shrinker, FindingsFolder findings) {
+    SuiteConfig config,
+    SuiteRunner runner,
+    SuiteShrinker shrinker,
+    FindingsFolder findings,
+    ShrunkRuns shrunkRuns) {
 
   /**
    * Runs the suite, and returns its final report.
@@ -29,7 +34,8 @@ record SuiteExecution(
       throws BadArguments, FileAccessException {
     List<CaseReport> cases = runner.run(config, earlierAttempts);
     if (config.shouldShrink()) {
-      cases = shrinker.shrink(cases, runner::elapsed);
+      config.matcher().compareRates(initial.with(cases, initial.findingSummary()));
+      cases = shrinker.shrink(cases, runner::elapsed, shrunkRuns);
     }
     SuiteReport report =
         findings.recordNight(
@@ -38,6 +44,7 @@ record SuiteExecution(
                 /* isComplete= */ !runner.wasInterrupted(),
                 /* newProblems= */ List.of(),
                 cases));
+    findings.exchangeShrunkRuns(report, shrunkRuns);
     List<String> problems = new ArrayList<>();
     report.findingSummary().quarantine().stream()
         .filter(entry -> entry.isExpired(report.night().date()))

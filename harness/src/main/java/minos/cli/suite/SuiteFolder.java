@@ -15,6 +15,7 @@ import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ci.CiReportFolder;
 import minos.cli.ci.CiReportOptions;
+import minos.cli.ci.ShrunkRuns;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
@@ -39,16 +40,16 @@ record SuiteFolder(RunFolder folder) {
   }
 
   /**
-   * The newest suite with the same cases, shard and commit, if it is unfinished.
+   * The newest suite with the same cases, shard and sources, if it is unfinished.
    *
    * @param budget the new budget; if larger, a suite that ran out of time counts as unfinished
    */
   static Optional<SuiteFolder> findUnfinished(
-      Path results, SuiteReport.Request request, Optional<String> commit, Optional<Duration> budget)
+      Path results, SuiteReport.Request request, TestedSources sources, Optional<Duration> budget)
       throws FileAccessException {
     for (SuiteFolder candidate : all(results, request.suite()).reversed()) {
       Optional<SuiteReport> report = candidate.readIfPossible();
-      if (report.isPresent() && isSameSuite(report.get(), request, commit)) {
+      if (report.isPresent() && isSameSuite(report.get(), request, sources)) {
         boolean isUnfinished =
             !report.get().complete() || canContinueWithBudget(report.get(), budget);
         return isUnfinished ? Optional.of(candidate) : Optional.empty();
@@ -58,11 +59,10 @@ record SuiteFolder(RunFolder folder) {
   }
 
   private static boolean isSameSuite(
-      SuiteReport report, SuiteReport.Request request, Optional<String> commit) {
-    Optional<String> recordedCommit = report.findingSummary().commit();
+      SuiteReport report, SuiteReport.Request request, TestedSources sources) {
     return report.request().digest().equals(request.digest())
         && report.request().shard().equals(request.shard())
-        && (recordedCommit.isEmpty() || recordedCommit.equals(commit));
+        && sources.wereTestedBy(report);
   }
 
   private static boolean canContinueWithBudget(SuiteReport report, Optional<Duration> budget) {
@@ -82,6 +82,10 @@ record SuiteFolder(RunFolder folder) {
 
   Path path() {
     return folder.path();
+  }
+
+  ShrunkRuns shrunkRuns() {
+    return new ShrunkRuns(path());
   }
 
   SuiteReport read() throws FileAccessException {
@@ -121,7 +125,7 @@ record SuiteFolder(RunFolder folder) {
       throws FileAccessException {
     String pathUpToResults = "../../../";
     CiReportFolder.writeReports(folder, report, pathUpToResults);
-    reports.write(report, results, console);
+    reports.write(report, results, Optional.of(shrunkRuns()), console);
     new SuitePrinter(console).printSummary(report, results, path());
     return report.verdict().exitCode();
   }

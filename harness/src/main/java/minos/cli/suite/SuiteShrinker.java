@@ -11,9 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minos.cli.BadArguments;
+import minos.cli.ci.ShrunkRuns;
 import minos.cli.options.ResolvedRun;
 import minos.cluster.Deployment;
 import minos.cluster.Secrets;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
@@ -55,7 +58,8 @@ final class SuiteShrinker {
   }
 
   /** Shrinks the findings, and returns the case reports with the resulting scenarios. */
-  List<CaseReport> shrink(List<CaseReport> finished, Supplier<Duration> elapsed)
+  List<CaseReport> shrink(
+      List<CaseReport> finished, Supplier<Duration> elapsed, ShrunkRuns shrunkRuns)
       throws BadArguments {
     List<CaseReport> cases = new ArrayList<>(finished);
     List<Candidate> waiting = candidates(cases);
@@ -68,7 +72,7 @@ final class SuiteShrinker {
               ? Duration.ZERO
               : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
       try {
-        Occurrence shrunk = shrink(next, timeLimit);
+        Occurrence shrunk = shrink(next, timeLimit, shrunkRuns);
         CaseReport report = cases.get(next.caseIndex());
         cases.set(next.caseIndex(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
         config.matcher().add(shrunk);
@@ -119,7 +123,7 @@ final class SuiteShrinker {
     return all;
   }
 
-  private Occurrence shrink(Candidate candidate, Duration time)
+  private Occurrence shrink(Candidate candidate, Duration time, ShrunkRuns shrunkRuns)
       throws BadArguments, FileAccessException {
     if (time.isPositive()) {
       printer.printShrinkStart(candidate.occurrence().symptom(), time);
@@ -130,9 +134,14 @@ final class SuiteShrinker {
     currentDeadline = runDeadline;
     RecordedRun recorded =
         RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
-    Occurrence shrunk =
+    OccurrenceShrinker.Result result =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), runDeadline)
-            .shrink(candidate.occurrence());
+            .shrink(candidate.occurrence(), results);
+    Occurrence shrunk = result.occurrence();
+    if (result.run().isPresent()) {
+      RunReport unused = RunReportWriter.write(result.run().get());
+      ShrunkRuns.replace(shrunkRuns.folderOf(shrunk.key()), result.run().get().folder().path());
+    }
     return shrunk.withScenario(
         shrunk.scenario().map(it -> makePortable(it, testCase, run.system().secrets())));
   }

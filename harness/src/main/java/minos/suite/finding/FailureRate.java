@@ -25,6 +25,19 @@ public record FailureRate(int failed, int runs) {
     return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);
   }
 
+  /**
+   * Whether this rate is higher beyond chance. Each finding is compared every night, so the
+   * confidence intervals must be well apart.
+   */
+  public boolean exceeds(FailureRate other) {
+    return odds(ConfidenceInterval.of(failed, runs).low())
+        > 2 * odds(ConfidenceInterval.of(other.failed, other.runs).high());
+  }
+
+  private static double odds(double probability) {
+    return probability / (1 - probability);
+  }
+
   public String describe() {
     return String.format(Locale.ROOT, "%,d of %,d %s", failed, runs, runs == 1 ? "run" : "runs");
   }

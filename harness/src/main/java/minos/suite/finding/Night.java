@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  */
 public record Night(Instant started, Optional<String> commit) {
 
+  /** Follows the commit of a tree with uncommitted changes, as in {@code git describe}. */
+  public static final String DIRTY = "-dirty";
+
   /** How many nights are remembered, for each finding and for each store. */
   static final int NIGHTS_KEPT = 60;
 

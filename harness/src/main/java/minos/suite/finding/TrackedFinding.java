@@ -1,5 +1,6 @@
 package minos.suite.finding;
 
+import java.util.List;
 import java.util.Optional;
 import minos.quarantine.Quarantine;
 import minos.results.Scenario;
@@ -26,8 +27,10 @@ public record TrackedFinding(
    *
    * @param lastGoodCommit the last commit known to be free of the bug; empty if too few earlier
    *     runs passed
+   * @param failedSetups those of the cases that failed; version 0.5.0 stored none
    */
-  public record Span(Optional<String> lastGoodCommit, Night first, Night last) {}
+  public record Span(
+      Optional<String> lastGoodCommit, Night first, Night last, List<CaseSetup> failedSetups) {}
 
   public FindingKey key() {
     return sampleOccurrence.key();
@@ -69,6 +72,33 @@ public record TrackedFinding(
   /** The number of replays that have passed since the last failure. */
   public int passedReplayCount() {
     return history.sinceLastFailure().sum(Entry::replays).runs();
+  }
+
+  /**
+   * Whether a case is like those that failed. For a finding of 0.5.0, only its scenario can tell.
+   */
+  public boolean couldShowIn(CaseSetup setup) {
+    if (!span.failedSetups().isEmpty()) {
+      return span.failedSetups().contains(setup);
+    }
+    return sampleOccurrence.scenario().stream()
+        .map(Scenario::test)
+        .allMatch(it ->
+            setup.equals(
+                CaseSetup.of(it.clients().workload(), setup.nodes(), it.deployment().variables())));
+  }
+
+  /**
+   * Whether tonight's rate is higher than that since the last rise, so that each rise is reported
+   * once.
+   */
+  public boolean isRiseTo(FailureRate tonight) {
+    FailureRate usual = FailureRate.NONE;
+    for (Entry night : history.nights()) {
+      boolean beginsAnew = night.status().isNewOrReturned() || night.regularRuns().exceeds(usual);
+      usual = beginsAnew ? night.regularRuns() : usual.plus(night.regularRuns());
+    }
+    return tonight.exceeds(usual);
   }
 
   /** How often the finding occurs in the cases of the suite. */

@@ -18,6 +18,7 @@ import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
 import minos.results.Scenario;
 import minos.schema.StoredJsonFormat;
+import minos.suite.finding.CaseSetup;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
 import minos.suite.finding.FindingStatus;
@@ -81,6 +82,13 @@ public final class FindingJson {
     finding.span().lastGoodCommit().ifPresent(commit -> node.put("lastCommitWithout", commit));
     putNight(node, "firstSeen", "firstCommit", finding.span().first());
     putNight(node, "lastSeen", "lastCommit", finding.span().last());
+    for (CaseSetup setup : finding.span().failedSetups()) {
+      node.withArray("failedIn")
+          .addObject()
+          .put("workload", setup.workload())
+          .put("nodes", setup.nodes())
+          .put("variables", setup.variables());
+    }
     ArrayNode nights = node.putArray("nights");
     for (FindingHistory.Entry each : finding.history().nights()) {
       addNight(nights, each.night())
@@ -103,10 +111,18 @@ public final class FindingJson {
         new TrackedFinding.Span(
             optionalString(node, "lastCommitWithout"),
             readNight(node, "firstSeen", "firstCommit"),
-            readNight(node, "lastSeen", "lastCommit")),
+            readNight(node, "lastSeen", "lastCommit"),
+            node.path("failedIn").valueStream().map(FindingJson::readSetup).toList()),
         new FindingHistory(
             node.path("nights").valueStream().map(FindingJson::readHistoryEntry).toList()),
         optionalString(node, "quarantine"));
+  }
+
+  private static CaseSetup readSetup(JsonNode node) {
+    return new CaseSetup(
+        node.path("workload").asText(),
+        node.path("nodes").asText(),
+        node.path("variables").asText());
   }
 
   private static FindingHistory.Entry readHistoryEntry(JsonNode node) {

@@ -114,7 +114,8 @@ public record FindingText(TrackedFinding finding) {
   }
 
   static String shortCommit(String commit) {
-    return commit.substring(0, Math.min(COMMIT_DIGITS, commit.length()));
+    return commit.substring(0, Math.min(COMMIT_DIGITS, commit.length()))
+        + (commit.endsWith(Night.DIRTY) ? Night.DIRTY : "");
   }
 
   /** The command that runs the finding's regression test, if any. */

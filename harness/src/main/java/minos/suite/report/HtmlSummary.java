@@ -5,6 +5,7 @@ import static minos.text.Markup.escaped;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.outcome.Finding;
@@ -66,11 +67,15 @@ public final class HtmlSummary {
    * Writes the whole page.
    *
    * @param runsFolder the folder that holds the runs, relative to the page: {@code ../../../}
+   * @param shrunkRunLink the report of a finding's shrunk run, relative to the page
    */
-  public static String render(SuiteReport report, String runsFolder) {
+  public static String render(
+      SuiteReport report,
+      String runsFolder,
+      Function<TrackedFinding, Optional<String>> shrunkRunLink) {
     HtmlSummary summary = new HtmlSummary(report, runsFolder);
     summary.addHeader();
-    summary.addFindings();
+    summary.addFindings(shrunkRunLink);
     summary.addFailures();
     summary.addNotTested();
     summary.addTestTable();
@@ -104,17 +109,17 @@ public final class HtmlSummary {
     }
   }
 
-  private void addFindings() {
+  private void addFindings(Function<TrackedFinding, Optional<String>> shrunkRunLink) {
     FindingText.headline(report.findingSummary())
         .ifPresent(counts -> add("<h2>Findings: %s</h2>\n", counts));
-    report.findingSummary().findings().forEach(this::addFinding);
+    report.findingSummary().findings().forEach(it -> addFinding(it, shrunkRunLink.apply(it)));
     report
         .findingSummary()
         .warnings()
         .forEach(it -> add("<section class=\"doubt\">%s</section>\n", it));
   }
 
-  private void addFinding(TrackedFinding finding) {
+  private void addFinding(TrackedFinding finding, Optional<String> shrunkRun) {
     FindingText findingText = new FindingText(finding);
     String cssClass =
         switch (finding.status()) {
@@ -132,6 +137,7 @@ public final class HtmlSummary {
         findingText.failureRate(),
         findingText.commitRange(),
         "[" + finding.fingerprint() + "]");
+    shrunkRun.ifPresent(link -> add("<p><a href=\"%s\">The shrunk run</a></p>\n", link));
     finding.quarantine().ifPresent(description -> add("<p class=\"soft\">%s</p>\n", description));
     findingText
         .nextSteps(report)

@@ -35,7 +35,7 @@ final class CaseAttempts {
     if (planned.replay().isEmpty()) {
       avoidance(index)
           .add(
-              planned.faults().equals(asRun.faults()),
+              attempts(index).size() == 1 && planned.faults().equals(asRun.faults()),
               attempt.ending() == CaseRunResult.Ending.VALID,
               FindingMatcher.unexpectedOccurrences(planned, attempt).stream()
                   .filter(it -> matcher.quarantineOf(it).isPresent())

@@ -22,10 +22,10 @@ final class TriggerAvoidance {
   private boolean hasPassed;
 
   /** Notes a run that has ended, with the suspected groups of each accepted failure in it. */
-  void add(boolean hadAllFaults, boolean isValid, List<List<String>> suspectedGroups) {
+  void add(boolean isFullFirstAttempt, boolean isValid, List<List<String>> suspectedGroups) {
     suspects.addAll(suspectedGroups);
     hasPassed |= isValid;
-    if (hadAllFaults) {
+    if (isFullFirstAttempt) {
       fullRuns++;
       failedFullRuns += suspectedGroups.isEmpty() ? 0 : 1;
     }

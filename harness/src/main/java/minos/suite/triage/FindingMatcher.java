@@ -36,7 +36,8 @@ public final class FindingMatcher {
   /** The fingerprint of each known finding, of earlier suite runs and of this one. */
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
-  // These two cover only the current suite run.
+  // These cover only the current suite run.
+  private final Set<FindingKey> risenKeys = new HashSet<>();
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Set<FindingKey> shrunkKeys = new HashSet<>();
 
@@ -53,6 +54,22 @@ public final class FindingMatcher {
     pastFindings.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
 
     report.cases().forEach(each -> each.attempts().forEach(run -> add(each.testCase(), run)));
+    compareRates(report);
+  }
+
+  /**
+   * Failing runs end first, so rates are compared only in a whole report, not as runs are added.
+   */
+  public void compareRates(SuiteReport report) {
+    NightRuns runs = new NightRuns(report, this::keyOf);
+    pastFindings.findings().stream()
+        .filter(it -> it.key().symptom().isBroad() && it.isRiseTo(runs.caseRate(it)))
+        .forEach(it -> risenKeys.add(it.key()));
+  }
+
+  /** Whether a finding shows so much more often than before that a second bug may be behind it. */
+  boolean hasRisen(FindingKey key) {
+    return risenKeys.contains(key);
   }
 
   /**
@@ -146,7 +163,9 @@ public final class FindingMatcher {
   public boolean needsShrinking(Occurrence occurrence) {
     FindingKey key = keyOf(occurrence);
     boolean hasScenario =
-        !wasFixed(key) && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
+        !wasFixed(key)
+            && !hasRisen(key)
+            && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
     return !hasScenario
         && occurrence.scenario().isEmpty()
         && !shrunkKeys.contains(key)
@@ -163,7 +182,7 @@ public final class FindingMatcher {
    */
   public Optional<Quarantine> quarantineOf(Occurrence occurrence) {
     FindingKey key = keyOf(occurrence);
-    if (quarantines.isEmpty() || wasFixed(key)) {
+    if (quarantines.isEmpty() || wasFixed(key) || hasRisen(key)) {
       return Optional.empty();
     }
     // In a finding of 0.5.0, the former fingerprint is the one from before shrinking.

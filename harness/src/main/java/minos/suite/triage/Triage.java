@@ -2,11 +2,8 @@ package minos.suite.triage;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
@@ -14,6 +11,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
+import minos.suite.finding.CaseSetup;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
 import minos.suite.finding.FindingKey;
@@ -22,9 +20,9 @@ import minos.suite.finding.FindingStatus;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;
 import minos.suite.finding.Occurrence;
-import minos.suite.finding.PassedRuns;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.finding.TrackedFinding.Span;
+import minos.suite.triage.NightRuns.Failure;
 
 /**
  * Classifies findings after a night (one suite run) as new, known, gone or returned. Uses only the
@@ -35,28 +33,17 @@ public final class Triage {
   private final Night tonight;
   private final FindingMemory previousMemory;
   private final FindingMatcher matcher;
-  private final Map<FindingKey, List<Failure>> failuresByKey = new LinkedHashMap<>();
+  private final NightRuns runs;
 
   /** The report with its findings added, and the updated state to store. */
   public record Result(SuiteReport report, FindingMemory memory) {}
-
-  private record Failure(SuiteCase testCase, Occurrence occurrence) {}
 
   private Triage(FindingMemory memory, SuiteReport report) {
     this.report = report;
     this.tonight = report.night();
     this.previousMemory = memory.withoutNight(tonight);
     this.matcher = new FindingMatcher(memory, report);
-    for (CaseReport caseReport : report.cases()) {
-      SuiteCase testCase = caseReport.testCase();
-      for (CaseRunResult run : caseReport.attempts()) {
-        for (Occurrence occurrence : FindingMatcher.unexpectedOccurrences(testCase, run)) {
-          failuresByKey
-              .computeIfAbsent(matcher.keyOf(occurrence), key -> new ArrayList<>())
-              .add(new Failure(testCase, occurrence));
-        }
-      }
-    }
+    this.runs = new NightRuns(report, matcher::keyOf);
   }
 
   /**
@@ -71,11 +58,9 @@ public final class Triage {
   private Result result(Optional<String> folder) {
     List<TrackedFinding> tonightsFindings = new ArrayList<>();
     List<TrackedFinding> allFindings = new ArrayList<>();
-    failuresByKey.forEach(
-        (key, matchingFailures) -> tonightsFindings.add(trackSeen(key, matchingFailures)));
+    runs.keys().forEach(key -> tonightsFindings.add(trackSeen(key, runs.failures(key))));
     for (TrackedFinding known : previousMemory.findings()) {
-      boolean wasSeenTonight =
-          failuresByKey.containsKey(known.key()) || newKeyOf(known).isPresent();
+      boolean wasSeenTonight = runs.keys().contains(known.key()) || newKeyOf(known).isPresent();
       // previousMemory omits tonight, so the history is empty if the finding was first seen
       // tonight, before the suite was resumed or merged again.
       if (wasSeenTonight || known.history().nights().isEmpty()) {
@@ -94,7 +79,8 @@ public final class Triage {
     allFindings.addAll(tonightsFindings);
     FindingMemory updatedMemory = new FindingMemory(allFindings, previousMemory.passedRuns());
     for (String store : report.stores()) {
-      updatedMemory = updatedMemory.withPassedRuns(passedRuns(store));
+      updatedMemory =
+          updatedMemory.withPassedRuns(runs.passedRuns(store, it -> it.replay().isEmpty()));
     }
     FindingSummary summary =
         new FindingSummary(
@@ -117,11 +103,23 @@ public final class Triage {
     Optional<TrackedFinding> known = previousMemory.find(key).or(() -> formerFinding);
     FindingHistory history = known.map(TrackedFinding::history).orElse(FindingHistory.EMPTY);
     FindingStatus status = history.statusIfSeen();
+    Optional<Span> before =
+        known.filter(any -> !status.isNewOrReturned()).map(TrackedFinding::span);
+    List<CaseSetup> setups =
+        Stream.concat(
+                before.stream().flatMap(it -> it.failedSetups().stream()),
+                matchingFailures.stream()
+                    .map(Failure::testCase)
+                    .filter(it -> it.replay().isEmpty())
+                    .map(SuiteCase::setup))
+            .distinct()
+            .toList();
     Span spanSoFar =
-        known.isEmpty() || status.isNewOrReturned()
-            ? new Span(
-                /* lastGoodCommit= */ Optional.empty(), /* first= */ tonight, /* last= */ tonight)
-            : known.get().span();
+        new Span(
+            before.flatMap(Span::lastGoodCommit),
+            before.map(Span::first).orElse(tonight),
+            tonight,
+            setups);
     Occurrence example = chooseExample(key, matchingFailures, known);
     Optional<String> formerFingerprint =
         formerFinding
@@ -133,19 +131,20 @@ public final class Triage {
             formerFingerprint,
             example,
             spanSoFar,
-            history.plus(nightEntry(example, status, matchingFailures)),
+            history,
             findOwnQuarantine(matchingFailures)
                 .or(() -> findCaseQuarantine(matchingFailures))
                 .map(Quarantine::description));
 
-    return finding.with(
-        new Span(previousMemory.lastGoodCommit(finding), spanSoFar.first(), tonight));
+    TrackedFinding counted = withTonight(finding, status);
+    return counted.with(
+        new Span(previousMemory.lastGoodCommit(counted), spanSoFar.first(), tonight, setups));
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
-    TrackedFinding stillOpen = withPassingNight(known, FindingStatus.KNOWN);
+    TrackedFinding stillOpen = withTonight(known, FindingStatus.KNOWN);
     if (stillOpen.isRuledOut()) {
-      return withPassingNight(known, FindingStatus.GONE).withQuarantine(Optional.empty());
+      return withTonight(known, FindingStatus.GONE).withQuarantine(Optional.empty());
     }
     Optional<Quarantine> caseQuarantine =
         report.findingSummary().quarantine().stream().filter(known::hasCaseQuarantine).findFirst();
@@ -156,16 +155,9 @@ public final class Triage {
             .map(Quarantine::description));
   }
 
-  private TrackedFinding withPassingNight(TrackedFinding known, FindingStatus status) {
-    return known.with(
-        known
-            .history()
-            .plus(nightEntry(known.sampleOccurrence(), status, /* matchingFailures= */ List.of())));
-  }
-
   /** The key under which a stored finding continues, if its identity became more exact tonight. */
   private Optional<FindingKey> newKeyOf(TrackedFinding known) {
-    if (failuresByKey.containsKey(known.key())) {
+    if (runs.keys().contains(known.key())) {
       return Optional.empty();
     }
     // Many bugs share a broad symptom, so only the finding's own scenario can tell which one it
@@ -173,7 +165,8 @@ public final class Triage {
     boolean needsReplay =
         known.key().symptom().needsFaultsToIdentify()
             && (known.isReproducible() || !known.isOpen());
-    return failuresByKey.values().stream()
+    return runs.keys().stream()
+        .map(runs::failures)
         .flatMap(List::stream)
         .filter(it ->
             !needsReplay || matcher.replayedFinding(it.testCase()).equals(Optional.of(known.key())))
@@ -222,42 +215,19 @@ public final class Triage {
     return entries.stream().findFirst().filter(any -> entries.size() == failures.size());
   }
 
-  private FindingHistory.Entry nightEntry(
-      Occurrence example, FindingStatus status, List<Failure> matchingFailures) {
-    Predicate<SuiteCase> replaysThisFinding =
-        testCase -> matcher.replayedFinding(testCase).equals(Optional.of(example.key()));
-    int failedReplays =
-        (int) matchingFailures.stream().map(Failure::testCase).filter(replaysThisFinding).count();
-    int failedRegularRuns = matchingFailures.size() - failedReplays;
-    List<String> requiredFaults = example.isMinimal() ? example.faultGroups() : List.of();
-    int passedRegularRuns = passedRuns(example.symptom().store()).countWithFaults(requiredFaults);
-    return new FindingHistory.Entry(
-        tonight,
-        status,
-        new FailureRate(failedRegularRuns, failedRegularRuns + passedRegularRuns),
-        new FailureRate(failedReplays, failedReplays + validRuns(replaysThisFinding).size()));
-  }
-
-  private PassedRuns passedRuns(String store) {
-    List<CaseRunResult> valid =
-        validRuns(testCase -> testCase.store().equals(store) && testCase.replay().isEmpty());
-    // Situations are cluster states that take several faults, such as a crash in an election.
-    Map<String, Integer> situations = new TreeMap<>();
-    valid.forEach(run ->
-        run.metrics()
-            .situations()
-            .forEach((label, count) -> situations.merge(label, count, Integer::sum)));
-    return PassedRuns.of(
-            tonight, store, valid.stream().map(run -> run.metrics().faultGroups()).toList())
-        .withSituations(situations);
-  }
-
-  private List<CaseRunResult> validRuns(Predicate<SuiteCase> caseFilter) {
-    return report.cases().stream()
-        .filter(each -> caseFilter.test(each.testCase()))
-        .flatMap(each -> each.attempts().stream())
-        .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
-        .toList();
+  private TrackedFinding withTonight(TrackedFinding finding, FindingStatus status) {
+    Predicate<SuiteCase> replaysIt =
+        testCase -> matcher.replayedFinding(testCase).equals(Optional.of(finding.key()));
+    List<Failure> failures = runs.failures(finding.key());
+    int failedReplays = (int) failures.stream().map(Failure::testCase).filter(replaysIt).count();
+    FailureRate replays =
+        new FailureRate(
+            failedReplays, failedReplays + runs.passedRuns(finding.store(), replaysIt).total());
+    FailureRate inCases = runs.caseRate(finding);
+    int inOtherScenarios = failures.size() - failedReplays - inCases.failed();
+    FailureRate regular = inCases.plus(new FailureRate(inOtherScenarios, inOtherScenarios));
+    return finding.with(
+        finding.history().plus(new FindingHistory.Entry(tonight, status, regular, replays)));
   }
 
   /** If every failure is in a quarantined case, returns the first case's quarantine entry. */
@@ -279,10 +249,15 @@ public final class Triage {
     String fingerprint = finding.fingerprint();
     boolean wasQuarantined =
         previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
-    List<Failure> failures = failuresByKey.getOrDefault(finding.key(), List.of());
+    List<Failure> failures = runs.failures(finding.key());
     if (wasQuarantined && !failures.isEmpty() && matcher.wasFixed(finding.key())) {
       warnings.add(
           "the scenario of %s passes, but cases still fail like it; this is probably another bug."
+              .formatted(fingerprint));
+    }
+    if (wasQuarantined && matcher.hasRisen(finding.key())) {
+      warnings.add(
+          "%s shows far more often than before, so its quarantine does not count this time; another bug may be behind it."
               .formatted(fingerprint));
     }
     if (!wasQuarantined && findOwnQuarantine(failures).isEmpty()) {
@@ -309,7 +284,8 @@ public final class Triage {
                 "%s has a fingerprint of Minos 0.5.0, which other bugs may share. If you meant '%s', change it to %s."
                     .formatted(
                         entry.location(), finding.sampleOccurrence().describe(), fingerprint)));
-    return warnings.stream();
+    return Stream.concat(
+        warnings.stream(), ChangedSetupWarnings.of(finding, report, previousMemory));
   }
 
   /** Re-evaluates a failed case, now that all runs of the night are known. */

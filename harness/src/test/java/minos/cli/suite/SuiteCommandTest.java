@@ -118,7 +118,9 @@ class SuiteCommandTest extends SuiteTestFolder {
   void begins_anew_where_nothing_was_cut_off() throws IOException {
     TestCommandLine.Result result = suite(FOUR, "--resume");
 
-    assertTrue(result.out().contains("no interrupted suite found; starting over"), result.out());
+    assertTrue(
+        result.out().contains("no interrupted suite has these cases and sources; starting over"),
+        result.out());
     assertEquals(4, report().count(CaseStatus.PASSED));
   }
 

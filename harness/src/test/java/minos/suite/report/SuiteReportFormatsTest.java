@@ -112,7 +112,7 @@ class SuiteReportFormatsTest {
     SuiteReport silent =
         suite(report(simulated("kill", 7), attempt(UNKNOWN, "no reads").with(dead)));
 
-    String page = HtmlSummary.render(promised, "");
+    String page = HtmlSummary.render(promised, "", any -> Optional.empty());
     assertTrue(page.contains("Failed: the store did not recover"), page);
     assertFalse(page.contains("wrong answers"), page);
     CaseRunResult.Finding crashed =
@@ -120,10 +120,12 @@ class SuiteReportFormatsTest {
             "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of());
     assertTrue(
         HtmlSummary.render(
-                suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))), "")
+                suite(report(simulated("kill", 7), attempt(INVALID, "exit 3").with(crashed))),
+                "",
+                any -> Optional.empty())
             .contains("Failed: a server failed"));
     assertTrue(
-        HtmlSummary.render(silent, "")
+        HtmlSummary.render(silent, "", any -> Optional.empty())
             .contains(
                 "one of its nodes, did not serve clients again after all faults were healed."));
   }
@@ -168,7 +170,7 @@ class SuiteReportFormatsTest {
 
   @Test
   void by_a_page_with_the_failures_first_and_links_to_their_runs() {
-    String page = HtmlSummary.render(NIGHT, "../../../");
+    String page = HtmlSummary.render(NIGHT, "../../../", any -> Optional.empty());
 
     assertTrue(page.contains("<h1><span class=\"bad\">Failed: the store gave wrong answers"), page);
     assertTrue(
@@ -182,7 +184,7 @@ class SuiteReportFormatsTest {
   void by_a_page_in_which_values_are_no_markup() {
     CaseReport evil = report(simulated("kill", 1), attempt(INVALID, "<img src=x onerror=\"a()\">"));
 
-    assertFalse(HtmlSummary.render(suite(evil), "").contains("<img"));
+    assertFalse(HtmlSummary.render(suite(evil), "", any -> Optional.empty()).contains("<img"));
   }
 
   @Test

@@ -265,7 +265,7 @@ class TriageTest {
     String issue = IssueText.of(memory.findings().getFirst(), "found");
     assertTrue(issue.contains(printed), issue);
     assertFalse(issue.replaceAll("(?s)````text.*?````", "").contains("@all"), issue);
-    assertFalse(HtmlSummary.render(last, "").contains("<img"));
+    assertFalse(HtmlSummary.render(last, "", any -> Optional.empty()).contains("<img"));
     assertTrue(MarkdownSummary.of(last).contains("````crash: ``` @all <img src=x> \\|````"));
   }
 

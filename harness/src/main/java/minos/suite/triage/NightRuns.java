@@ -1,0 +1,81 @@
+package minos.suite.triage;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.SuiteCase;
+import minos.suite.SuiteReport;
+import minos.suite.finding.FailureRate;
+import minos.suite.finding.FindingKey;
+import minos.suite.finding.Occurrence;
+import minos.suite.finding.PassedRuns;
+import minos.suite.finding.TrackedFinding;
+
+/** The runs of one night, grouped by their findings. */
+final class NightRuns {
+  private final SuiteReport report;
+  private final Map<FindingKey, List<Failure>> failuresByKey = new LinkedHashMap<>();
+
+  record Failure(SuiteCase testCase, Occurrence occurrence) {}
+
+  NightRuns(SuiteReport report, Function<Occurrence, FindingKey> keyOf) {
+    this.report = report;
+    for (CaseReport caseReport : report.cases()) {
+      SuiteCase testCase = caseReport.testCase();
+      for (CaseRunResult run : caseReport.attempts()) {
+        for (Occurrence occurrence : FindingMatcher.unexpectedOccurrences(testCase, run)) {
+          failuresByKey
+              .computeIfAbsent(keyOf.apply(occurrence), key -> new ArrayList<>())
+              .add(new Failure(testCase, occurrence));
+        }
+      }
+    }
+  }
+
+  Set<FindingKey> keys() {
+    return failuresByKey.keySet();
+  }
+
+  List<Failure> failures(FindingKey key) {
+    return failuresByKey.getOrDefault(key, List.of());
+  }
+
+  /**
+   * How often a finding showed, in the regular cases that are like its failed ones and had its
+   * trigger.
+   */
+  FailureRate caseRate(TrackedFinding finding) {
+    Predicate<SuiteCase> isAlike = it -> it.replay().isEmpty() && finding.couldShowIn(it.setup());
+    Occurrence example = finding.sampleOccurrence();
+    int failed =
+        (int) failures(finding.key()).stream().map(Failure::testCase).filter(isAlike).count();
+    int passed =
+        passedRuns(finding.store(), isAlike)
+            .countWithFaults(example.isMinimal() ? example.faultGroups() : List.of());
+    return new FailureRate(failed, failed + passed);
+  }
+
+  PassedRuns passedRuns(String store, Predicate<SuiteCase> caseFilter) {
+    List<CaseRunResult.Metrics> valid =
+        report.cases().stream()
+            .filter(
+                each -> each.testCase().store().equals(store) && caseFilter.test(each.testCase()))
+            .flatMap(each -> each.attempts().stream())
+            .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
+            .map(CaseRunResult::metrics)
+            .toList();
+    Map<String, Integer> situations = new TreeMap<>();
+    valid.forEach(run ->
+        run.situations().forEach((label, count) -> situations.merge(label, count, Integer::sum)));
+    return PassedRuns.of(
+            report.night(), store, valid.stream().map(CaseRunResult.Metrics::faultGroups).toList())
+        .withSituations(situations);
+  }
+}
