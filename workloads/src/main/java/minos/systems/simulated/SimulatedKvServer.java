@@ -1,5 +1,6 @@
 package minos.systems.simulated;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -144,11 +145,13 @@ public final class SimulatedKvServer implements SimProgram {
 
   static byte[] encode(Object peerMessage) {
     Message message = ((PeerMessage) peerMessage).message();
-    // Most messages are heartbeats and replies, and encoding them would slow the simulation.
-    boolean hasData =
-        message instanceof Message.InstallRequest
-            || (message instanceof Message.AppendRequest append && !append.entries().isEmpty());
-    return hasData ? MessageCodec.toBytes(message) : new byte[0];
+    // Encoding headers, heartbeats and replies would slow the simulation.
+    if (message instanceof Message.AppendRequest append) {
+      ByteArrayOutputStream payloads = new ByteArrayOutputStream(0);
+      append.entries().forEach(entry -> payloads.writeBytes(entry.payload().bytes()));
+      return payloads.toByteArray();
+    }
+    return message instanceof Message.InstallRequest ? MessageCodec.toBytes(message) : new byte[0];
   }
 
   public RaftCore.Status status() {
