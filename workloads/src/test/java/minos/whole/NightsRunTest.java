@@ -87,7 +87,13 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     assertHas(first, "findings: 1 new new");
     assertHas(first, "a former leader answered, after network");
 
-    String second = minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first)));
+    Path report = folder.resolve("report");
+    String second =
+        minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first)), "--report=" + report);
+    String link =
+        Files.readString(report.resolve("index.html"))
+            .replaceFirst("(?s).*\"([^\"]+)\">The shrunk run.*", "$1");
+    assertHas(Files.readString(report.resolve(link)), "Shrunk from");
     assertHas(second, "findings: nothing new, 1 known");
 
     // The cache is lost: the first runs meet the bug, and are repeated without its trigger.
