@@ -25,13 +25,7 @@
   </developers>
 
   <modules>
-    <module>harness/check</module>
-    <module>harness/core</module>
-    <module>harness/worlds</module>
-    <module>harness/store</module>
     <module>harness</module>
-    <module>harness/junit</module>
-    <module>harness/jepsen</module>
     <module>node-image</module>
     <module>workloads</module>
   </modules>

@@ -143,7 +143,7 @@
           <test>SourceStyleTest</test>
           <forkCount>1</forkCount>
           <argLine>${test.exports} ${test.options} ${test.computing} ${test.pages}</argLine>
-          <workingDirectory>../../harness</workingDirectory>
+          <workingDirectory>../../harness/cli</workingDirectory>
         </configuration>
       </plugin>
     </plugins>

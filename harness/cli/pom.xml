@@ -7,6 +7,7 @@
     <groupId>minos</groupId>
     <artifactId>minos-parent</artifactId>
     <version>0.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>minos-harness</artifactId>
   <name>Minos harness</name>

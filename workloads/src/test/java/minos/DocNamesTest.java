@@ -121,7 +121,7 @@ class DocNamesTest {
             "harness/core",
             "harness/worlds",
             "harness/store",
-            "harness",
+            "harness/cli",
             "node-image",
             "workloads")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {

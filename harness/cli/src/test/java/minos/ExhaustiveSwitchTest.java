@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A switch over an enum or a sealed type of ours")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class ExhaustiveSwitchTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final JavaCompiler COMPILER =
       Objects.requireNonNull(ToolProvider.getSystemJavaCompiler());
 
@@ -65,7 +65,7 @@ class ExhaustiveSwitchTest {
             "harness/core",
             "harness/worlds",
             "harness/store",
-            "harness",
+            "harness/cli",
             "node-image",
             "workloads")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/main/java"))) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 @DisplayName("Every source file")
 class SourceStyleTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
   /** Code written for earlier versions, which stays as it was. */
   private static final Path RELEASED = ROOT.resolve("workloads/src/test/released");
@@ -160,7 +160,7 @@ class SourceStyleTest {
             "harness/core",
             "harness/worlds",
             "harness/store",
-            "harness",
+            "harness/cli",
             "harness/junit",
             "harness/jepsen",
             "node-image",

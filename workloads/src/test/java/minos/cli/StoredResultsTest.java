@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoredResultsTest {
   private static final Path STORED =
-      Path.of("..", "harness", "src", "test", "resources", "stored", "c94b0640.zip");
+      Path.of("..", "harness", "cli", "src", "test", "resources", "stored", "c94b0640.zip");
   private static final String QUEUE = "raft-kv-queue/20261222T001835.837";
   private static final String STALE_READ = "raft-kv-register/20261222T001833.916";
   private static final String SUITE = "suites/mine/20261222T001837.794";

@@ -49,7 +49,7 @@ class CompatibilityTest {
     for (String place :
         List.of(
             "minos",
-            "harness/src/main",
+            "harness/cli/src/main",
             "harness/core/src/main",
             "harness/worlds/src/main",
             "harness/store/src/main")) {

@@ -81,7 +81,7 @@ class RepeatCommandBuilderTest {
           Map.entry("--faults", List.of("--in", "sim", "--faults", "none")),
           Map.entry(
               "--fault-script",
-              List.of("--in", "sim", "--fault-script", "../results/golden/faults.json")),
+              List.of("--in", "sim", "--fault-script", "../../results/golden/faults.json")),
           Map.entry("--fault-schedule", List.of("--in", "sim", "--fault-schedule", "bursts")),
           Map.entry("--fault-interval", List.of("--in", "sim", "--fault-interval", "1.5s")),
           Map.entry("--recovery", List.of("--in", "sim", "--recovery", "20s")),

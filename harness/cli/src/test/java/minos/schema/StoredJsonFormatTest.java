@@ -131,9 +131,9 @@ class StoredJsonFormatTest {
             "harness/core",
             "harness/worlds",
             "harness/store",
-            "harness",
+            "harness/cli",
             "workloads")
-        .map(module -> Path.of("..", module, "src", "main", "java"))
+        .map(module -> Path.of("../..", module, "src", "main", "java"))
         .flatMap(StoredJsonFormatTest::javaFiles)
         .toList();
   }

@@ -41,7 +41,7 @@ class ClassPathTest {
   /** The name of a jar, or of a module, which is a folder in a build that makes no jars. */
   private static String library(Path path) {
     return path.endsWith("target/classes")
-        ? path.getName(path.getNameCount() - 3).toString()
+        ? path.getName(path.getNameCount() - 3).toString().replace("cli", "harness")
         : path.getFileName().toString().replaceFirst("^minos-([a-z]+)-.*", "$1");
   }
 }

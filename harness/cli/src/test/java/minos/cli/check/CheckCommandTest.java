@@ -193,7 +193,7 @@ class CheckCommandTest {
 
   @Test
   void explains_thousands_of_transactions_in_seconds() {
-    Path file = Path.of("../../shared/data/reports/54-wr-register-5000/history.edn.gz");
+    Path file = Path.of("../../../shared/data/reports/54-wr-register-5000/history.edn.gz");
     assumeTrue(Files.exists(file), "the recorded histories are not beside this checkout");
 
     TestCommandLine.Result result = check("--check-budget", "30s", file.toString());
@@ -283,7 +283,7 @@ class CheckCommandTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"porcupine/jepsen", "porcupine/kv", "knossos"})
   void gives_recorded_histories_the_verdict_they_are_known_for(String name) throws IOException {
-    Path expected = Path.of("../../shared/data").resolve(name).resolve("expected.tsv");
+    Path expected = Path.of("../../../shared/data").resolve(name).resolve("expected.tsv");
     assumeTrue(Files.exists(expected), "the recorded histories are not beside this checkout");
 
     List<String> lines = Files.readAllLines(expected);

@@ -26,7 +26,7 @@ class CheckManyTest {
   private static final String GOOD = "0 :invoke :write 3\n0 :ok :write 3\n1 :invoke :read nil\n";
   private static final String READS_3 = GOOD + "1 :ok :read 3\n";
   private static final String READS_4 = GOOD + "1 :ok :read 4\n";
-  private static final Path ETCD = Path.of("../../shared/data/porcupine/jepsen");
+  private static final Path ETCD = Path.of("../../../shared/data/porcupine/jepsen");
 
   @TempDir private Path folder = Path.of(".");
 

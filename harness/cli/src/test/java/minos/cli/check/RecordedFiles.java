@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** Finds the histories that tests and docs have, and those of the shared data if they are there. */
 final class RecordedFiles {
   /** Relative to the module, as are all paths here. */
-  static final List<String> OWN = List.of("src/test/resources/recorded", "../docs/histories");
+  static final List<String> OWN = List.of("src/test/resources/recorded", "../../docs/histories");
 
-  static final String SHARED = "../../shared/data";
+  static final String SHARED = "../../../shared/data";
 
   private static final Pattern HISTORY =
       Pattern.compile(
