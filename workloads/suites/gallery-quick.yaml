@@ -8,24 +8,6 @@ retries: 2
 defaults: { in: process }
 
 scenarios:
-  - name: "known bug: counters return old values during a partition, and lose acknowledged writes after it"
-    system: "hazelcast@3.8.3"
-    nodes: 3
-    faults: partition-halves
-    fault-interval: 20s
-    time: 30s
-    rate: 80
-    set: "reads-per-node=3"
-    expect: invalid
-    attempts: 3
-  - name: "without the bug: counters return old values during a partition, and lose acknowledged writes after it"
-    system: "hazelcast@5.3.8"
-    nodes: 3
-    faults: partition-halves
-    fault-interval: 20s
-    time: 30s
-    rate: 80
-    set: "reads-per-node=3"
   - name: "known bug: transactions lose updates at the level REPEATABLE READ"
     system: "mariadb@10.11"
     nodes: 1

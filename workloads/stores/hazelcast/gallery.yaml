@@ -14,4 +14,3 @@ bugs:
     run: {nodes: 3, faults: partition-halves, fault-interval: 20s, time: 30s, rate: 80, set: reads-per-node=3}
     needs: partition
     clean: {version: 5.3.8}
-    quick: true

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import minos.time.Polling;
 import minos.whole.PackagedMinos;
@@ -103,9 +104,10 @@ class DocPagesTest {
     assertEquals(0, result.exit(), () -> String.join("\n", result.lines()));
   }
 
-  /** The benchmarks are slow, so they run only at night. */
+  /** Benchmarks and searches for flaws are slow, so they run only at night. */
   private static boolean shouldRun(DocPage.Example example) {
-    return example.command().startsWith(LAUNCHER + "bench")
+    return Stream.of("bench", "hunt", "suite canary")
+            .anyMatch(it -> example.command().startsWith(LAUNCHER + it))
         ? Boolean.getBoolean("minos.long")
         : !BY_CI.contains(example.command()) && !example.needsEngine();
   }

@@ -75,6 +75,7 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("nightly")
   void tests_the_example_store_by_a_suite() throws Exception {
     Path suite = Files.writeString(home.resolve("short.yaml"), SUITE);
     String store = program.resolve("docs/programs/store.yaml").toString();

@@ -89,6 +89,7 @@ class MachineCleanupTest {
   }
 
   @Test
+  @Tag("nightly")
   void by_ctrl_c_keeps_its_connection_and_does_not_blame_the_store() throws Exception {
     try (MinosProcess run = inFault()) {
       TestMachines.run("bash", "-c", "kill -INT -- -" + run.process().pid());

@@ -99,6 +99,7 @@ class MachinesRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void finds_a_broken_store_behind_a_jump_host_and_installs_it_once() throws Exception {
     String command =
         separateServers("install: echo once >>/tmp/installed\n")

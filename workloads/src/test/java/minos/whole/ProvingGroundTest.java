@@ -76,6 +76,7 @@ class ProvingGroundTest {
   }
 
   @Test
+  @Tag("nightly")
   void gets_its_latency_without_link_ports_and_faults() throws Exception {
     assumeTrue(SupervisorProbe.local().whyCannotRedirectConnections().isEmpty());
     peerPort = "{peer}";
@@ -128,6 +129,7 @@ class ProvingGroundTest {
   }
 
   @Test
+  @Tag("nightly")
   void strikes_an_armed_crash_in_the_election_that_a_later_fault_causes() throws Exception {
     assumeTrue(SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
     Path script =
@@ -149,6 +151,7 @@ class ProvingGroundTest {
   }
 
   @Test
+  @Tag("nightly")
   void cuts_a_node_off_while_an_armed_stall_holds_its_call() throws Exception {
     assumeTrue(SupervisorProbe.local().whyCannotWatchFileCalls().isEmpty());
     Path script =

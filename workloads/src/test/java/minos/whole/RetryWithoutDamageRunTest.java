@@ -38,6 +38,7 @@ class RetryWithoutDamageRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void passes_a_server_that_rejects_the_damaged_file() throws IOException {
     EmbeddedCommandLine.Result result = suite("correct");
 
