@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import minos.suite.finding.Occurrence;
+import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 import minos.untested.NotTested;
 
@@ -91,8 +92,16 @@ public record CaseRunResult(
           tracked.status().isNewOrReturned()
               ? Optional.empty()
               : Optional.of(tracked.span().first().started());
+      // The anomaly is that of the first occurrence, which may be another, accepted finding.
+      Symptom symptom = tracked.key().symptom();
+      boolean isFirst = occurrences.getFirst().symptom().matches(symptom);
       return new Finding(
-          anomaly, circumstances, tracked.fingerprint(), firstSighting, knownBug, occurrences);
+          isFirst ? anomaly : symptom.describe(),
+          isFirst ? circumstances : "",
+          tracked.fingerprint(),
+          firstSighting,
+          knownBug,
+          occurrences);
     }
 
     /** Replaces the occurrence with the same symptom. */

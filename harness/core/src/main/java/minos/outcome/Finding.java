@@ -106,11 +106,19 @@ public record Finding(
 
   /** What identifies it in a quarantine: for a contradiction its cause, otherwise its signature. */
   public Signature identity(String workload) {
-    return evidence
-        .cause()
-        .flatMap(it -> it.kind().signature())
+    return causeSignature()
         .or(() -> genericSignature(workload).map(Signature::asWeak))
         .orElse(signature);
+  }
+
+  /**
+   * No way of a write explains a value that nobody wrote, so an accepted cause must not hide one.
+   */
+  public Optional<Signature> causeSignature() {
+    return evidence
+        .cause()
+        .filter(any -> !signature.reason().equals(Symptoms.UNWRITTEN_VALUE))
+        .flatMap(it -> it.kind().signature());
   }
 
   /** What the finding looks like, if many bugs look the same. */

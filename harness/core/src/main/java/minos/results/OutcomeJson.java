@@ -39,6 +39,9 @@ final class OutcomeJson {
       finding.evidence().node().ifPresent(name -> node.put("node", name));
       finding.evidence().nanos().ifPresent(nanos -> node.put("nanos", nanos));
       finding.evidence().cause().ifPresent(cause -> write(cause, node.putObject("cause")));
+      finding
+          .causeSignature()
+          .ifPresent(it -> node.withObjectProperty("cause").put("fingerprint", it.fingerprint()));
       if (!finding.evidence().report().isEmpty()) {
         node.put("report", finding.evidence().report());
       }
@@ -50,7 +53,7 @@ final class OutcomeJson {
         .put("title", cause.kind().title())
         .put("write", cause.subject())
         .put("blindSpot", cause.blindSpot());
-    cause.kind().signature().ifPresent(it -> node.put("fingerprint", it.fingerprint()));
+
     write(cause.steps(), node.putArray("steps"));
     write(cause.unseen(), node.putArray("notSeen"));
   }

@@ -100,7 +100,7 @@ public record CiReportFolder(Path path) {
   /**
    * Copies a run's folder, if it exists, without the nodes' data.
    *
-   * @throws FileAccessException if a file exists already, or cannot be copied
+   * @throws FileAccessException if a file exists with other content, or cannot be copied
    */
   public static void copy(Path from, Path to) throws FileAccessException {
     if (!Files.isDirectory(from)) {
@@ -114,7 +114,7 @@ public record CiReportFolder(Path path) {
         Path target = to.resolve(from.relativize(file).toString());
         if (Files.isDirectory(file)) {
           Files.createDirectories(target);
-        } else {
+        } else if (!Files.exists(target) || Files.mismatch(file, target) >= 0) {
           Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
         }
       }

@@ -191,8 +191,13 @@ public final class ReplayCommand implements Callable<Integer> {
                         + " is not a scenario; name the scenario.json that minos shrink has"
                         + " written, or the folder of a run"));
     BadArguments.unless(slowdownFactor == 1, "--slower does not apply to a scenario; drop it");
-    ResolvedRun run =
-        ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
+    ResolvedRun run;
+    try {
+      run = ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);
+    } catch (BadArguments e) {
+      throw new BadArguments(
+          "%s; if the store has changed, correct %s".formatted(e.getMessage(), file));
+    }
     World world = requireAvailable(run.system(), run.options().get(RunOptions.WORLD));
     results.prepareFolder(console);
     return new ScenarioReplay(console, scenario)

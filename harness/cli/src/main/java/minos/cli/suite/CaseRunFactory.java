@@ -90,7 +90,8 @@ final class CaseRunFactory {
     boolean runsInThisProcess = testCase.isSimulated() || !hasNamedEngines;
     if (runsInThisProcess) {
       return new LocalCaseRun(
-          request(testCase, earlierAttempts),
+          request(testCase, earlierAttempts)
+              .with(RunRequest.Mode.FAIL_FAST, run.endsAtViolation() && !testCase.isSimulated()),
           memoryOf(testCase.store()),
           parser.repeatCommandBuilder());
     }

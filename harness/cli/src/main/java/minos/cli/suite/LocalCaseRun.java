@@ -17,7 +17,7 @@ import minos.run.StoreMemory;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
-/** Runs a case in this process. Outside the simulation, the run ends at its first violation. */
+/** Runs a case in this process. */
 final class LocalCaseRun implements CaseRun {
   private final RunExecution run;
   private final Path results;
@@ -39,9 +39,7 @@ final class LocalCaseRun implements CaseRun {
             isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
           }
         };
-    this.run =
-        new RunExecution(
-            request.with(RunRequest.Mode.FAIL_FAST, !isSimulated), startupListener, memory);
+    this.run = new RunExecution(request, startupListener, memory);
   }
 
   @Override

@@ -105,7 +105,8 @@ final class SuitePrinter {
       firstCase.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
       firstCase
           .finding()
-          .ifPresent(it -> console.say("  finding " + it.fingerprint() + " " + it.describe()));
+          .ifPresent(it ->
+              console.say("  finding " + it.fingerprint() + " " + Paint.harmless(it.describe())));
       group
           .describeOthers()
           .ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
@@ -168,7 +169,7 @@ final class SuitePrinter {
         report.findingSummary().findings().stream()
             .filter(it -> !new FindingText(it).nextSteps(report).isEmpty())
             .toList();
-    if (open.isEmpty()) {
+    if (open.isEmpty() || report.casesFailingSuite().isEmpty()) {
       return;
     }
     console.say(

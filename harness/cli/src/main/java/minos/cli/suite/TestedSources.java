@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.local.CommandResult;
@@ -38,6 +39,8 @@ record TestedSources(Optional<String> commit, String digest) {
   /** The key of the digest in {@link SuiteReport#versions}. */
   private static final String VERSION_KEY = "sources";
 
+  private static final Pattern SCRIPT = Pattern.compile("\\.(py|[cm]?js|ts|rb|pl|lua|exs|sh)$");
+  private static final int MODULE_DEPTH_MAX = 3;
   private static final Duration GIT_TIMEOUT = Duration.ofSeconds(30);
   private static final Pattern PATH = Pattern.compile("[\\w./+-]+");
 
@@ -59,7 +62,17 @@ record TestedSources(Optional<String> commit, String digest) {
             .toList();
     Set<Path> files = new LinkedHashSet<>(changed);
     for (String program : programs) {
-      files.addAll(filesOf(program));
+      for (Path file : filesOf(program)) {
+        files.add(file);
+        Matcher script = SCRIPT.matcher(file.toString());
+        if (script.find()) {
+          modulesIn(
+                  file.toAbsolutePath().resolveSibling("").toFile(),
+                  script.group(),
+                  MODULE_DEPTH_MAX)
+              .forEach(files::add);
+        }
+      }
     }
     MessageDigest digest = Sha256.newDigest();
     for (Path file : files) {
@@ -107,6 +120,19 @@ record TestedSources(Optional<String> commit, String digest) {
         .map(word -> folder.resolve(word.group()))
         .filter(it -> Files.isRegularFile(it) && Files.isReadable(it) && it.toFile().length() > 0)
         .toList();
+  }
+
+  /** The files that a script may import: those of its language, in its folder and below. */
+  private static Stream<Path> modulesIn(File folder, String extension, int depth) {
+    File[] children = depth == 0 ? null : folder.listFiles();
+    return Stream.ofNullable(children)
+        .flatMap(Stream::of)
+        .sorted()
+        .filter(it -> it.canRead() && !it.isHidden() && !it.getName().equals("node_modules"))
+        .flatMap(it ->
+            it.getName().endsWith(extension)
+                ? Stream.of(it.toPath())
+                : modulesIn(it, extension, depth - 1));
   }
 
   private static byte[] hash(Path file) throws IOException {

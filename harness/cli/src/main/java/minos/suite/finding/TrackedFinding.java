@@ -58,9 +58,15 @@ public record TrackedFinding(
     return sampleOccurrence.scenario().isPresent() && replayFailureRate().failed() > 0;
   }
 
-  /** Whether at least half of the replays that make it gone have passed. */
+  /**
+   * Whether the scenario would have failed by now, with a chance of nine in ten at its measured
+   * rate.
+   */
   public boolean isProbablyFixed() {
-    return isOpen() && isReproducible() && passedReplayCount() >= Math.max(1, replaysUntilGone());
+    FailureRate rate = replayFailureRate();
+    return isOpen()
+        && isReproducible()
+        && Math.pow(1 - (double) rate.failed() / rate.runs(), passedReplayCount()) <= 0.1;
   }
 
   /** How many more replays must pass before the finding counts as gone. */

@@ -85,7 +85,12 @@ public record FindingText(TrackedFinding finding) {
         finding.isOpen()
             ? history.nights().getLast().totalRate()
             : history.sinceLastFailure().sum(FindingHistory.Entry::totalRate);
-    return rate.runs() == 0 ? "not tested" : rate.describe();
+    boolean isCountingDown =
+        finding.isOpen() && finding.isReproducible() && finding.passedReplayCount() > 0;
+    return (rate.runs() == 0 ? "not tested" : rate.describe())
+        + (isCountingDown
+            ? ", gone after %d more replays".formatted(finding.replaysUntilGone())
+            : "");
   }
 
   /**

@@ -11,6 +11,12 @@ import minos.suite.SuiteCase;
  * @param effectiveCase the case with this run's seed, faults and duration
  * @param replacedCases the cases that this run replaces by running longer; see {@link
  *     minos.suite.LongerRuns}
+ * @param endsAtViolation false if the violation may be an accepted one, which must not cut the
+ *     other faults short
  */
 public record ScheduledRun(
-    int index, int number, SuiteCase effectiveCase, List<Integer> replacedCases) {}
+    int index,
+    int number,
+    SuiteCase effectiveCase,
+    List<Integer> replacedCases,
+    boolean endsAtViolation) {}

@@ -159,7 +159,8 @@ public final class SuiteScheduler {
             index,
             earlier.size() + activeRunsOf(index) + 1,
             LongerRuns.extended(nextAttempt(index), replaced.size()),
-            replaced);
+            replaced,
+            isReplay(index) || !config.matcher().acceptsFindings());
     active.add(run);
     effects.add(new SuiteEffect.Start(run, earlier));
     if (isReplay(index) && attempts.needsReplayBeside(index, activeRunsOf(index))) {

@@ -15,8 +15,16 @@ final class ChangedSetupWarnings {
   private ChangedSetupWarnings() {}
 
   static Stream<String> of(TrackedFinding finding, SuiteReport report, FindingMemory stored) {
-    if (!finding.isOpen() || !report.stores().contains(finding.store())) {
+    if (!finding.isOpen()) {
       return Stream.empty();
+    }
+    if (!report.stores().contains(finding.store())) {
+      boolean hasNewName =
+          stored.passedRuns().stream().noneMatch(it -> report.stores().contains(it.store()));
+      return Stream.of(
+              "%1$s belongs to the store '%2$s', and was not tested. If you have renamed that store, change 'store' in %1$s/finding.json."
+                  .formatted(finding.fingerprint(), finding.store()))
+          .filter(any -> hasNewName && report.casesFailingSuite().isEmpty());
     }
     return Stream.concat(renamedStore(finding, report, stored), staleScenario(finding, report));
   }

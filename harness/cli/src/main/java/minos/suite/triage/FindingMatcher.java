@@ -202,6 +202,10 @@ public final class FindingMatcher {
         .findFirst();
   }
 
+  public boolean acceptsFindings() {
+    return quarantines.stream().anyMatch(it -> it.casePattern().isEmpty());
+  }
+
   private boolean hadFixedFinding(String old) {
     return pastFindings.findings().stream()
         .filter(

@@ -272,6 +272,12 @@ public final class Triage {
                           finding.sampleOccurrence().describe())));
     }
     for (Quarantine entry : report.findingSummary().quarantine()) {
+      if (finding.status() == FindingStatus.RETURNED
+          && entry.covers(finding.store(), fingerprint)) {
+        warnings.add(
+            "%s: %s was gone, so its quarantine does not count this time."
+                .formatted(entry.location(), fingerprint));
+      }
       if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {
         warnings.add(
             "%s: %s is gone; remove its quarantine.".formatted(entry.location(), fingerprint));

@@ -43,6 +43,14 @@ class TestedSourcesTest {
   }
 
   @Test
+  void change_with_a_module_beside_a_script() throws Exception {
+    TestedSources first =
+        after("echo 'command: python3 kv.py' >minos.yaml; echo 1 >kv.py; mkdir raft");
+
+    assertNotEquals(first, after("echo 1 >raft/log.py"));
+  }
+
+  @Test
   void change_with_each_uncommitted_edit_except_in_the_findings() throws Exception {
     assumeTrue(LocalProgram.find("git").isPresent());
     TestedSources committed =

@@ -139,6 +139,10 @@ class InventedNightsTest {
   }
 
   private static void checkFaults(InventedStore store) {
+    store.ended.stream()
+        .map(SuiteEvent.RunEnded::run)
+        .filter(it -> it.effectiveCase().replay().isEmpty())
+        .forEach(it -> assertEquals(store.quarantine.isEmpty(), it.endsAtViolation()));
     List<SuiteCase> firstAttempts =
         store.ended.stream()
             .map(SuiteEvent.RunEnded::run)
