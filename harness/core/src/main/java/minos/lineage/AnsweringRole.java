@@ -1,5 +1,6 @@
 package minos.lineage;
 
+import java.util.List;
 import java.util.Optional;
 import minos.history.Operation;
 
@@ -24,8 +25,16 @@ enum AnsweringRole {
     long start = answer.invocation().time();
     long end = MissingWrite.end(answer);
     Leaders.Change election = leaders.electionAt(end).orElse(null);
-    if (election == null || run.nodes().size() == 1 || !run.nodes().contains(node)) {
+    if (run.nodes().size() == 1 || !run.nodes().contains(node)) {
       return UNKNOWN;
+    }
+    if (election == null) {
+      // A store may fail before Minos has noticed its first leader.
+      List<String> first =
+          leaders.electionsBetween(end, end + NOTICE_DELAY_NANOS).stream()
+              .map(Leaders.Change::node)
+              .toList();
+      return first.isEmpty() || first.contains(node) ? UNKNOWN : FOLLOWER;
     }
     Optional<Leaders.Change> own = leaders.lastOf(node, end);
     boolean hasRestarted = own.flatMap(it -> run.crashOf(node, it.nanos(), end)).isPresent();

@@ -100,6 +100,23 @@ class LineageFinderTest {
   }
 
   @Test
+  void names_a_follower_if_the_first_leader_is_noticed_just_after_its_answer() {
+    write(1, "n2");
+    elections.add(new Leaders.Change(now() + SECOND + 1, "n1", /* leads= */ true));
+
+    assertEquals(Cause.Kind.FOLLOWER_ANSWERED, afterRead("n2", null).kind());
+  }
+
+  @Test
+  void is_the_acknowledgement_if_another_node_was_elected_before_it() {
+    elect("n1");
+    elections.add(new Leaders.Change(now() + 1, "n3", /* leads= */ true));
+    write(1, "n2");
+
+    assertEquals(Cause.Kind.FORMER_LEADER_ACKED, afterRead("n3", null).kind());
+  }
+
+  @Test
   void is_no_lost_file_if_the_node_has_synced_one_that_Minos_cannot_read() {
     see(Kind.WRITTEN, 1, "log", "n2");
     see(Kind.OPAQUE_SYNC, 0, "", "n2");
