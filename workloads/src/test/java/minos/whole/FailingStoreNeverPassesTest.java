@@ -33,7 +33,7 @@ class FailingStoreNeverPassesTest {
       textBlock =
           """
           one-writer    | nodes: 3, faults: kill-n1, fault-interval: 6s, time: 7s | 2 | writes started after the first
-          refuses       | time: 6s, rate: 200                                     | 2 | succeeded
+          refuses       | time: 6s, rate: 200                                     | 2 | unavailability: served too little
           first-start   | time: 2s                                                | 2 | crash: KeyError
           dead-thread   | time: 2s                                                | 1 | A thread of n1 has died
           assertion     | faults: kill, time: 3s                                  | 1 | An assertion has failed

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import minos.check.Checker;
 import minos.check.Limits;
 import minos.check.Validity;
@@ -147,7 +148,8 @@ public record RecordedFailure(
             tempFolder,
             targetFinding,
             suiteSymptom,
-            /* otherFindingRuns= */ new ConcurrentSkipListMap<>());
+            /* otherFindingRuns= */ new ConcurrentSkipListMap<>(),
+            new AtomicInteger());
     // If the run chose the node of each operation, a replay would miss the leader whenever
     // another node is elected.
     boolean replaysRecordedOperations = !system.clientsSwitchNodes();
@@ -176,11 +178,23 @@ public record RecordedFailure(
     RunSchedule unused = shrinker.run();
     boolean triedAllCandidates = !trials.isTimeUp();
     return new ShrinkOutcome(
-        trials.measureResult(),
+        isForSuite ? measureWithoutOtherFindings(trials, context) : trials.measureResult(),
         trials.runCount(),
         triedAllCandidates,
         shrinker.hasMinimalFaultGroups(),
         context.otherFindingRuns());
+  }
+
+  /**
+   * One bug may show with several causes. As in replays, a run with another one has neither failed
+   * nor passed.
+   */
+  private static <R> RealTrials.Result<R> measureWithoutOtherFindings(
+      RealTrials<R> trials, ShrinkCandidateRun.Context context) {
+    context.otherFindingCount().set(0);
+    RealTrials.Result<R> all = trials.measureResult();
+    return new RealTrials.Result<>(
+        all.smallest(), all.repeats() - context.otherFindingCount().get(), all.failedRepeats());
   }
 
   /**

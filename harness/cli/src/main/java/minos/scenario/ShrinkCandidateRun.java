@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import minos.check.Counterexample;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
@@ -43,6 +44,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * @param targetFinding the finding to reproduce
    * @param suiteSymptom if present, what counts as the finding
    * @param otherFindingRuns collects the first run for each unrelated finding, keyed by title
+   * @param otherFindingCount counts all runs that such a finding has ended
    */
   record Context(
       Test templateTest,
@@ -51,7 +53,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       TemporaryResultsFolder tempFolder,
       Finding targetFinding,
       Optional<Symptom> suiteSymptom,
-      Map<String, FinishedRun> otherFindingRuns) {
+      Map<String, FinishedRun> otherFindingRuns,
+      AtomicInteger otherFindingCount) {
     /**
      * Builds the test for a schedule. If the finding is a crash, enables {@code --check-nodes},
      * without which a crash is no violation.
@@ -91,6 +94,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
           !findings.isEmpty()
               && !execution.isAborted()
               && !context.otherFindingRuns().containsKey(findings.getFirst().title());
+      if (!findings.isEmpty() && !execution.isAborted()) {
+        context.otherFindingCount().incrementAndGet();
+      }
       if (hasNewOtherFinding) {
         context.otherFindingRuns().put(findings.getFirst().title(), finished);
       } else {

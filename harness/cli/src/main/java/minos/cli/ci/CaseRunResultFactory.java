@@ -24,6 +24,7 @@ import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.StoreFailure;
+import minos.outcome.stack.Signature;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
 import minos.report.file.RunReportWriter;
@@ -65,7 +66,9 @@ public final class CaseRunResultFactory {
         reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
         Optional.of(relativePath(resultsFolder, finished.folder().path())),
-        hasFinding ? Optional.of(finding(finished, store, report, failure)) : Optional.empty(),
+        hasFinding
+            ? Optional.of(finding(finished, store, report, failure))
+            : unavailability(finished, store, report),
         SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
@@ -86,6 +89,33 @@ public final class CaseRunResultFactory {
                 + failure.getMessage(),
             Duration.ofNanos(wallNanos));
     return crash.map(it -> result.with(startFinding(it, system.storeName()))).orElse(result);
+  }
+
+  /**
+   * A store that served too little fails its case without a retry, so a team must be able to accept
+   * that.
+   */
+  private static Optional<CaseRunResult.Finding> unavailability(
+      FinishedRun finished, String store, RunReport report) {
+    if (finished.outcome().validity() != Validity.UNKNOWN || !wasUnavailable(finished)) {
+      return Optional.empty();
+    }
+    String anomaly = "served too little";
+    Signature signature = new Signature(anomaly, /* frames= */ List.of()).asWeak();
+    Occurrence occurrence =
+        new Occurrence(
+            new Symptom(
+                store, Finding.Kind.UNAVAILABILITY, signature, /* needsFaultsToIdentify= */ false),
+            report.reasons().getFirst(),
+            faultGroups(finished.faults(), /* untilNanos= */ Long.MAX_VALUE));
+    return Optional.of(
+        new CaseRunResult.Finding(
+            anomaly,
+            /* circumstances= */ "",
+            signature.fingerprint(),
+            /* firstSeen= */ Optional.empty(),
+            /* knownBug= */ Optional.empty(),
+            List.of(occurrence)));
   }
 
   private static CaseRunResult.Finding startFinding(Finding crash, String store) {
