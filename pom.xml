@@ -53,6 +53,7 @@
     <test.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
     <!-- Many tests wait for servers and clocks, so that several classes at a time are over much sooner, on two cores as well. -->
     <test.forks>2</test.forks>
+    <test.agent></test.agent>
     <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
@@ -419,7 +420,7 @@
           <forkCount>${test.forks}</forkCount>
           <!-- The same on every machine; it begins with the longest class, that of the manual. -->
           <runOrder>alphabetical</runOrder>
-          <argLine>${test.exports} ${test.options} ${test.pages}</argLine>
+          <argLine>@{test.agent} ${test.exports} ${test.options} ${test.pages}</argLine>
           <environmentVariables>
             <!-- Its image would have to be pulled. Testcontainers then cleans up when the JVM ends. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
@@ -589,6 +590,79 @@
                 <id>install-with-documentation</id>
                 <goals>
                   <goal>install</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>test.agent</propertyName>
+              <includes>minos/**</includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- In place of the quick tests: changes the code that decides verdicts, and counts how often the tests of its packages notice. -->
+      <id>mutants</id>
+      <properties>
+        <mutants>minos.run.trust.*,minos.outcome.*,minos.recorded.*,minos.lineage.*,minos.suite.schedule.*,minos.suite.triage.*,minos.suite.finding.*</mutants>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>${mutants}</targetClasses>
+              <targetTests>${mutants}</targetTests>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <outputFormats>HTML,CSV</outputFormats>
+              <threads>${test.forks}</threads>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
                 </goals>
               </execution>
             </executions>
