@@ -222,7 +222,7 @@ public final class RealTrials<R> implements Trials {
 
   private CandidateBatches.Batch<R> repeat(
       RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
-    int usedSeeds = (int) runs.finishedRuns();
+    int usedSeeds = runs.finishedRuns();
     return runs.run(
         IntStream.rangeClosed(1, times)
             .mapToObj(number -> {

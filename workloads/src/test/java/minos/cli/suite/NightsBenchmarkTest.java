@@ -11,6 +11,7 @@ import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +87,7 @@ class NightsBenchmarkTest {
     ParallelRuns.runInOrder(
         shown,
         threads,
-        flaw -> addOthersAndFix(flaw, users.get(flaw), shown),
+        flaw -> addOthersAndFix(flaw, Objects.requireNonNull(users.get(flaw)), shown),
         (flaw, hidden) -> System.out.println(flaw + " hides " + hidden.orThrow(Exception.class)));
 
     System.out.printf(
@@ -97,10 +98,10 @@ class NightsBenchmarkTest {
             "%-27s %3d / %3d = %.2f, at most %d%n",
             row, it.getSum(), it.getCount(), it.getAverage(), it.getMax()));
     // These bounds only guard today's figures against getting worse.
-    assertTrue(table.get(Row.SECOND_BUG_NOTICED).getAverage() >= 0.75);
-    assertTrue(table.get(Row.FINDINGS_IN_FIRST_BLOCK).getAverage() <= 3.2);
-    assertTrue(table.get(Row.FURTHER_RED_NIGHTS).getAverage() <= 0.5);
-    assertEquals(1, table.get(Row.GONE_IN_NEXT_SUITE).getAverage());
+    assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.75);
+    assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3.2);
+    assertTrue(average(Row.FURTHER_RED_NIGHTS) <= 0.5);
+    assertEquals(1, average(Row.GONE_IN_NEXT_SUITE));
   }
 
   /** Returns the user as after the first night; empty if the flaw does not show in it. */
@@ -177,6 +178,10 @@ class NightsBenchmarkTest {
         .flatMap(it -> it.attempts().stream())
         .flatMap(it -> it.metrics().faultGroups().stream())
         .collect(Collectors.toSet());
+  }
+
+  private double average(Row row) {
+    return Objects.requireNonNull(table.get(row)).getAverage();
   }
 
   private void count(Row row, boolean isTrue) {

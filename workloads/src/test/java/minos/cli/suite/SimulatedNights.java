@@ -20,15 +20,17 @@ import minos.suite.report.SuiteJson;
  * offered.
  */
 final class SimulatedNights {
-  private static final String SUITE =
-      """
-      suite: night
-      defaults: {in: sim, nodes: 3, time: 8s, concurrency: 10, rate: 100, fault-schedule: dense%s}
-      matrix:
-        - {faults: available, seed: 1..5}
-        - {faults: available, nodes: 5, seed: 11..12}
-        - {workload: [set, counter, queue, list-append], faults: "partition,kill,pause", seed: 21}
-      """;
+  private static String suite(String moreDefaults) {
+    return """
+    suite: night
+    defaults: {in: sim, nodes: 3, time: 8s, concurrency: 10, rate: 100, fault-schedule: dense%s}
+    matrix:
+      - {faults: available, seed: 1..5}
+      - {faults: available, nodes: 5, seed: 11..12}
+      - {workload: [set, counter, queue, list-append], faults: "partition,kill,pause", seed: 21}
+    """
+        .formatted(moreDefaults);
+  }
 
   private final Path folder;
   private final Set<String> pasted = new TreeSet<>();
@@ -58,7 +60,7 @@ final class SimulatedNights {
 
   private SuiteReport run(int night, List<String> flaws, List<String> options) throws IOException {
     String suite =
-        SUITE.formatted(flaws.isEmpty() ? "" : ", flaw: \"" + String.join(",", flaws) + "\"")
+        suite(flaws.isEmpty() ? "" : ", flaw: \"" + String.join(",", flaws) + "\"")
             + (pasted.isEmpty() ? "" : "quarantine:\n" + String.join("\n", pasted));
     Path report = folder.resolve("report.json");
     List<String> words =

@@ -38,7 +38,6 @@ import minos.suite.report.AttemptJson;
 import minos.suite.report.SkippedCases;
 import minos.suite.schedule.SuiteConfig;
 import minos.suite.triage.FindingMatcher;
-import minos.time.Durations;
 import minos.time.WallClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -303,33 +302,35 @@ public final class SuiteCommand implements Callable<Integer> {
     runFactory.loadCoverage(pastFindings);
     return folder.withLock(() -> {
       List<AttemptJson.Line> attempts = folder.readAttempts();
-      printHeader(initialReport, attempts, resumedFolder);
+      new SuitePrinter(console).printHeader(initialReport, attempts.size(), resumedFolder, resume);
       folder.writeInitial(initialReport);
       boolean shouldShrink = findingsFolder.isNamedByUser();
       SuiteConfig runnerConfig =
           runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
-      SuitePrinter printer = new SuitePrinter(console);
-      SuiteRunner runner =
-          new SuiteRunner(
-              RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns()),
-              runFactory,
-              folder,
-              printer);
-
       SuiteExecution execution =
-          new SuiteExecution(
-              runnerConfig,
-              runner,
-              new SuiteShrinker(runnerConfig, parser, results.folder(), printer),
-              findingsFolder,
-              folder.shrunkRuns());
-      InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
+          prepareExecution(runnerConfig, runFactory, parser, folder, findingsFolder);
       return folder.finish(
           execution.run(initialReport, attempts, baselineReport),
           reports,
           results.folder(),
           console);
     });
+  }
+
+  private SuiteExecution prepareExecution(
+      SuiteConfig config,
+      CaseRunFactory runFactory,
+      CaseParser parser,
+      SuiteFolder folder,
+      FindingsFolder findingsFolder) {
+    SuitePrinter printer = new SuitePrinter(console);
+    RealTimeCapacity capacity = RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns());
+    SuiteRunner runner = new SuiteRunner(capacity, runFactory, folder, printer);
+    SuiteShrinker shrinker = new SuiteShrinker(config, parser, results.folder(), printer);
+    SuiteExecution execution =
+        new SuiteExecution(config, runner, shrinker, findingsFolder, folder.shrunkRuns());
+    InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
+    return execution;
   }
 
   private static SuiteReport readBaseline(Path folder) throws BadArguments {
@@ -370,27 +371,5 @@ public final class SuiteCommand implements Callable<Integer> {
       return OptionalInt.of(engines.size());
     }
     return parallel == null ? OptionalInt.empty() : OptionalInt.of(parallel);
-  }
-
-  private void printHeader(
-      SuiteReport initialReport,
-      List<AttemptJson.Line> attempts,
-      Optional<SuiteFolder> resumedFolder) {
-    SuiteReport.Request request = initialReport.request();
-    console.say(
-        "%s: %,d %s%s%s"
-            .formatted(
-                request.suite(),
-                initialReport.cases().size(),
-                initialReport.cases().size() == 1 ? "case" : "cases",
-                request.shard().map(it -> ", shard " + it.label()).orElse(""),
-                request.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
-    if (resumedFolder.isPresent()) {
-      console.say(
-          "resuming %s, where %,d runs have ended"
-              .formatted(resumedFolder.get().path(), attempts.size()));
-    } else if (resume) {
-      console.say("no interrupted suite has these cases and sources; starting over");
-    }
   }
 }

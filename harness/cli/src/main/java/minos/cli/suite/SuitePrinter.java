@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import minos.cli.Console;
 import minos.quarantine.Quarantine;
 import minos.report.Paint;
@@ -19,6 +20,7 @@ import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
 import minos.suite.report.SkippedCases;
+import minos.time.Durations;
 
 /** Prints the progress and the result of a suite. */
 final class SuitePrinter {
@@ -54,6 +56,29 @@ final class SuitePrinter {
                   report.status().label(),
                   name(report.testCase()),
                   report.reason().isEmpty() ? "" : ": " + Paint.harmless(report.reason())));
+    }
+  }
+
+  void printHeader(
+      SuiteReport initialReport,
+      int endedRuns,
+      Optional<SuiteFolder> resumedFolder,
+      boolean wantsResume) {
+    SuiteReport.Request request = initialReport.request();
+    console.say(
+        "%s: %,d %s%s%s"
+            .formatted(
+                request.suite(),
+                initialReport.cases().size(),
+                initialReport.cases().size() == 1 ? "case" : "cases",
+                request.shard().map(it -> ", shard " + it.label()).orElse(""),
+                request.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
+    if (resumedFolder.isPresent()) {
+      console.say(
+          "resuming %s, where %,d runs have ended"
+              .formatted(resumedFolder.get().path(), endedRuns));
+    } else if (wantsResume) {
+      console.say("no interrupted suite has these cases and sources; starting over");
     }
   }
 

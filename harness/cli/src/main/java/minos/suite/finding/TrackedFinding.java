@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import minos.quarantine.Quarantine;
 import minos.results.Scenario;
+import minos.run.RunDescription;
+import minos.run.RunOptions;
 import minos.suite.finding.FindingHistory.Entry;
 
 /**
@@ -91,7 +93,10 @@ public record TrackedFinding(
         .map(Scenario::test)
         .allMatch(it ->
             setup.equals(
-                CaseSetup.of(it.clients().workload(), setup.nodes(), it.deployment().variables())));
+                CaseSetup.of(
+                    it.clients().workload(),
+                    setup.nodes(),
+                    RunDescription.of(it).get(RunOptions.VAR))));
   }
 
   /**

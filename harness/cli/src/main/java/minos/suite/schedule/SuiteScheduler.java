@@ -120,7 +120,7 @@ public final class SuiteScheduler {
       } else if (!times.fitsBudget(testCase, elapsed)) {
         position++;
       } else if (hasCapacity(testCase)) {
-        pending.remove(position);
+        pending.remove(/* index */ position);
         start(index);
       } else {
         return;
