@@ -78,7 +78,9 @@ class ReproductionCommandFinderTest {
             Duration.ofSeconds(60),
             1);
     List<TrialConditions> grounds =
-        List.of(new TrialConditions("register", "power-loss-all,partition,kill,pause"));
+        List.of(
+            new TrialConditions(
+                "register", "power-loss-all,partition,kill-leader,pause,clock-jump"));
     return new Hunt(
         new RaftKv(),
         Map.of("register", ObjectWorkloads.REGISTER),
