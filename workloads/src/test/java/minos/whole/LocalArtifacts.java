@@ -24,7 +24,11 @@ final class LocalArtifacts {
           folder + "/pom.xml",
           folder + "/target/minos-" + module + "-%s.jar");
     }
-    install(repository, "minos-harness", "harness/cli/pom.xml", "harness/cli/target/minos-harness-%s.jar");
+    install(
+        repository,
+        "minos-harness",
+        "harness/cli/pom.xml",
+        "harness/cli/target/minos-harness-%s.jar");
     install(repository, "minos-node", "node-image/pom.xml", "node-image/target/minos-node.jar");
     install(repository, "minos-workloads", "workloads/pom.xml", "workloads/target/minos.jar");
   }

@@ -27,7 +27,8 @@ import org.w3c.dom.NodeList;
 class PomTest {
   private static final Path HOME = Path.of("..");
   private static final List<String> HARNESS =
-      List.of("harness/check/", "harness/core/", "harness/worlds/", "harness/store/", "harness/cli/");
+      List.of(
+          "harness/check/", "harness/core/", "harness/worlds/", "harness/store/", "harness/cli/");
 
   /**
    * minos-junit excludes the libraries of the harness. In a project that names it before

@@ -118,7 +118,8 @@ public final class RunOptions {
               .withDefault("partition,kill,pause")
               .withGetter(test -> test.faults().label())
               .help(
-                  "Faults to inject (default: {default}). For raft-kv it also has a power" + " loss and clock jumps; for a described store it is --faults available."
+                  "Faults to inject (default: {default}). For raft-kv it also has a power"
+                      + " loss and clock jumps; for a described store it is --faults available."
                       + " A minus sign excludes a group of faults: --faults available,-kill."));
 
   public static final RunOption<Duration> TIME =
