@@ -263,8 +263,10 @@ public final class RequestSender implements AutoCloseable {
 
   private static Map<String, String> filledHeaders(
       Map<String, String> headers, Map<String, String> placeholders) {
-    Map<String, String> values = new HashMap<>(placeholders);
-    values.keySet().retainAll(RequestTemplate.HEADER_PLACEHOLDERS);
+    Map<String, String> values = new HashMap<>();
+    for (String name : RequestTemplate.HEADER_PLACEHOLDERS) {
+      values.computeIfAbsent(name, placeholders::get);
+    }
     values.putIfAbsent(Placeholders.REQUEST_ID, "");
     Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.forEach(

@@ -123,6 +123,27 @@ final class CallListener implements AutoCloseable {
     }
 
     byte[] readAt(long address, int bytes) throws IOException {
+      // The server waits, and one system call is much quicker than opening a file in /proc.
+      long copy = Native.malloc(Math.max(1, bytes));
+      try {
+        long read =
+            Libc.process_vm_readv(
+                threadId,
+                new long[] {copy, bytes},
+                /* localCount= */ 1,
+                new long[] {address, bytes},
+                /* remoteCount= */ 1,
+                /* flags= */ 0);
+        return read == bytes
+            ? new Pointer(copy).getByteArray(0, bytes)
+            : readThroughProc(address, bytes);
+      } finally {
+        Native.free(copy);
+      }
+    }
+
+    /** Also works at the end of a mapping, and where a sandbox forbids the quicker call. */
+    private byte[] readThroughProc(long address, int bytes) throws IOException {
       try (RandomAccessFile memory = new RandomAccessFile(procFile("mem").toFile(), "r")) {
         byte[] buffer = new byte[bytes];
         memory.seek(address);

@@ -44,6 +44,9 @@ final class CallSightings {
   private final Deque<FileCall> recentCalls = new ArrayDeque<>();
   private boolean hasUnseenChanges;
 
+  /** That of the file of the latest call; most calls go to the same one. */
+  private String latestName = "";
+
   CallSightings(Path folder, Predicate<Path> isDiagnosticLog, MarkedFiles files) {
     this.folder = folder;
     this.isDiagnosticLog = isDiagnosticLog;
@@ -54,15 +57,20 @@ final class CallSightings {
     if (fileCall.effect() == Effect.ASYNCHRONOUS) {
       markUnwatched();
     }
-    if (!files.isRecording() || isDiagnosticLog.test(fileCall.file())) {
+    boolean isSameFile =
+        !recentCalls.isEmpty() && recentCalls.getLast().file().equals(fileCall.file());
+    if (!files.isRecording() || (!isSameFile && isDiagnosticLog.test(fileCall.file()))) {
       return;
+    }
+    if (!isSameFile) {
+      latestName = nameOf(fileCall.file());
     }
     if (recentCalls.size() == KEPT_CALLS) {
       recentCalls.removeFirst();
     }
     recentCalls.add(fileCall);
     try {
-      follow(call, fileCall);
+      follow(call, fileCall, latestName);
     } catch (IOException e) {
       if (call.isWaiting()) {
         markUnwatched();
@@ -70,8 +78,7 @@ final class CallSightings {
     }
   }
 
-  private void follow(CallListener.Call call, FileCall fileCall) throws IOException {
-    String name = nameOf(fileCall.file());
+  private void follow(CallListener.Call call, FileCall fileCall, String name) throws IOException {
     switch (fileCall.effect()) {
       case WRITE -> write(call, name);
       case SYNCHRONOUS_WRITE -> {

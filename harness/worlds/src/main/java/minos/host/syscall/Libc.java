@@ -33,5 +33,9 @@ final class Libc {
   static native int prlimit(
       int process, int resource, long @Nullable [] newLimits, long @Nullable [] oldLimits);
 
+  /** Each of {@code local} and {@code remote} holds pairs of an address and a length. */
+  static native long process_vm_readv(
+      int process, long[] local, long localCount, long[] remote, long remoteCount, long flags);
+
   static native int close(int descriptor);
 }
