@@ -14,9 +14,12 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
   private final HistoryWriter writer;
   private @Nullable FileAccessException failure;
 
-  HistorySink(RunFolder folder) throws FileAccessException {
+  /** Buffers only simulated runs, whose seed restores what a kill of Minos would lose. */
+  HistorySink(RunFolder folder, boolean isSimulated) throws FileAccessException {
     this.folder = folder;
-    this.writer = FileAccessException.writeOrThrow(folder.historyFile(), HistoryWriter::new);
+    this.writer =
+        FileAccessException.writeOrThrow(
+            folder.historyFile(), file -> new HistoryWriter(file, isSimulated));
   }
 
   /**
@@ -36,10 +39,15 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     }
   }
 
-  /** Throws the first failure, if there was one. */
-  void throwIfFailed() throws FileAccessException {
+  /** Writes what is buffered, or throws the first failure. */
+  void flush() throws FileAccessException {
     if (failure != null) {
       throw failure;
+    }
+    try {
+      writer.flush();
+    } catch (IOException e) {
+      throw FileAccessException.writeError(folder.historyFile(), e);
     }
   }
 

@@ -112,7 +112,7 @@ public final class RunExecution {
     info.writeTo(folder);
     try (RunLog log = FileAccessException.writeOrThrow(folder.logFile(), RunLog::open)) {
       log.info(info.repeatCommand(folder.path().toString()));
-      try (HistorySink sink = new HistorySink(folder)) {
+      try (HistorySink sink = new HistorySink(folder, test.isSimulated())) {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
@@ -231,7 +231,7 @@ public final class RunExecution {
       cluster.remarks().forEach(listener::notice);
       cluster.removeOwnData().ifPresent(listener::notice);
       // A failed history write means a full disk, so other writes would fail too.
-      sink.throwIfFailed();
+      sink.flush();
       loadResult.info().writeTo(folder);
       collectLogs(cluster, folder);
       if (!leavesClusterRunning() && !aborted) {

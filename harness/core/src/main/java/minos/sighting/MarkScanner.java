@@ -1,6 +1,5 @@
 package minos.sighting;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,12 +24,16 @@ public final class MarkScanner {
     }
   }
 
+  private static final byte[] ZEROS = new byte[1 << 16];
+
   private byte[] tail = new byte[0];
 
   /** Passes on the number of each mark in some bytes. */
   public static void scan(byte[] bytes, IntConsumer receiver) {
+    // Preallocated files are mostly zeros, which no anchor contains.
+    int firstData = Arrays.mismatch(bytes, ZEROS);
     int pair = 0;
-    for (int at = 0; at < bytes.length; at++) {
+    for (int at = firstData < 0 ? bytes.length : firstData; at < bytes.length; at++) {
       pair = ((pair << Byte.SIZE) | (bytes[at] & 0xff)) & 0xffff;
       if ((IS_ANCHOR[pair >>> 6] & (1L << pair)) != 0) {
         int number = Objects.requireNonNull(BY_ANCHOR[pair]).numberAt(bytes, at - 1);
@@ -43,17 +46,18 @@ public final class MarkScanner {
 
   /** Scans the next piece of the stream. */
   public void add(byte[] piece, IntConsumer receiver) {
-    byte[] head = Arrays.copyOf(piece, Math.min(piece.length, MarkEncoding.LENGTH_MAX));
-    byte[] seam = ByteBuffer.allocate(tail.length + head.length).put(tail).put(head).array();
+    int headLength = Math.min(piece.length, MarkEncoding.LENGTH_MAX);
+    byte[] seam = Arrays.copyOf(tail, tail.length + headLength);
+    System.arraycopy(piece, 0, seam, tail.length, headLength);
     List<Integer> split = new ArrayList<>();
     scan(seam, split::add);
     if (!split.isEmpty()) {
       scan(tail, number -> split.remove(Integer.valueOf(number)));
-      scan(head, number -> split.remove(Integer.valueOf(number)));
+      scan(Arrays.copyOf(piece, headLength), number -> split.remove(Integer.valueOf(number)));
       split.forEach(receiver::accept);
     }
     scan(piece, receiver);
-    byte[] end = piece.length > head.length ? piece : seam;
+    byte[] end = piece.length > headLength ? piece : seam;
     tail = Arrays.copyOfRange(end, Math.max(0, end.length - MarkEncoding.LENGTH_MAX), end.length);
   }
 }

@@ -22,6 +22,18 @@ public final class MarkedFiles {
   private static final class Content {
     private final BitSet marks = new BitSet();
     private MarkScanner scanner = new MarkScanner();
+
+    /**
+     * The range of the marks that the next sync may make durable; it spares a look at all others.
+     */
+    private int firstUnsynced = Integer.MAX_VALUE;
+
+    private int lastUnsynced = -1;
+
+    void awaitSync(int first, int last) {
+      firstUnsynced = Math.min(firstUnsynced, first);
+      lastUnsynced = Math.max(lastUnsynced, last);
+    }
   }
 
   public MarkedFiles(String node, SightingLog log) {
@@ -56,6 +68,9 @@ public final class MarkedFiles {
             report(Kind.WRITTEN_AGAIN, mark, file);
           }
           content.marks.set(mark);
+          if (!synced.get(mark)) {
+            content.awaitSync(mark, mark);
+          }
         });
   }
 
@@ -66,10 +81,16 @@ public final class MarkedFiles {
       return;
     }
     report(Kind.FILE_SYNC, /* mark= */ 0, /* file= */ "");
-    BitSet newlySynced = (BitSet) content.marks.clone();
-    newlySynced.andNot(synced);
-    synced.or(newlySynced);
-    reportAll(Kind.SYNCED, newlySynced, file);
+    for (int mark = content.marks.nextSetBit(content.firstUnsynced);
+        mark >= 0 && mark <= content.lastUnsynced;
+        mark = content.marks.nextSetBit(mark + 1)) {
+      if (!synced.get(mark)) {
+        synced.set(mark);
+        report(Kind.SYNCED, mark, file);
+      }
+    }
+    content.firstUnsynced = Integer.MAX_VALUE;
+    content.lastUnsynced = -1;
   }
 
   public void syncUnknownData() {
@@ -120,6 +141,7 @@ public final class MarkedFiles {
       before.put(file, (BitSet) content.marks.clone());
       content.marks.clear();
       content.marks.or(marks);
+      content.awaitSync(0, marks.length());
       content.scanner = new MarkScanner();
       // A power loss can also undo a removal, or leave a value on the disk without a sync.
       BitSet returned = (BitSet) marks.clone();

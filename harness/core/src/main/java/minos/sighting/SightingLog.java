@@ -1,9 +1,7 @@
 package minos.sighting;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,18 +26,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SightingLog {
   private static final MinosLog LOG = MinosLog.of(SightingLog.class);
+  private static final int RECORD_BYTES = Long.BYTES + 4 * Integer.BYTES;
+  private static final int RECORDS_PER_WRITE = 2048;
   private static final List<MarkSighting.Kind> KINDS = List.of(MarkSighting.Kind.values());
 
   private final Map<String, BitSet> receivedByNode = new HashMap<>();
   private final Map<String, LastCalls> lastCallsByNode = new HashMap<>();
   private final Set<String> unwatchedNodes = new TreeSet<>();
   private final Map<String, Integer> numbersByName = new LinkedHashMap<>();
-  private final ByteBuffer record = ByteBuffer.allocate(Long.BYTES + 4 * Integer.BYTES);
+  private final ByteBuffer records = ByteBuffer.allocate(RECORDS_PER_WRITE * RECORD_BYTES);
   private Optional<Path> file = Optional.empty();
   private volatile @Nullable OutputStream output;
   private volatile LongSupplier clock = () -> 0;
   private volatile boolean areMarksRefused;
-  private long count;
 
   /** A phrase with the last calls on the files that a power loss has changed. */
   public record LastCalls(long nanos, String description) {}
@@ -48,7 +47,7 @@ public final class SightingLog {
   public synchronized void start(Path temporaryFile, LongSupplier runClock) {
     clock = runClock;
     try {
-      output = new BufferedOutputStream(Files.newOutputStream(temporaryFile));
+      output = Files.newOutputStream(temporaryFile);
       file = Optional.of(temporaryFile);
     } catch (IOException e) {
       giveUp(e);
@@ -86,22 +85,28 @@ public final class SightingLog {
       return;
     }
     try {
-      record
-          .clear()
+      records
           .putLong(sighting.nanos())
           .putInt(KINDS.indexOf(sighting.kind()))
           .putInt(sighting.mark())
           .putInt(numberOf(sighting.node()))
           .putInt(numberOf(sighting.place()));
-      out.write(record.array());
-      count++;
+      if (!records.hasRemaining()) {
+        writeRecords(out);
+      }
     } catch (IOException e) {
       giveUp(e);
     }
   }
 
+  private void writeRecords(OutputStream out) throws IOException {
+    out.write(records.array(), 0, records.position());
+    records.clear();
+  }
+
   private int numberOf(String name) {
-    return numbersByName.computeIfAbsent(name, any -> numbersByName.size());
+    Integer known = numbersByName.putIfAbsent(name, numbersByName.size());
+    return known == null ? numbersByName.size() - 1 : known;
   }
 
   synchronized void markUnwatched(String node) {
@@ -120,7 +125,7 @@ public final class SightingLog {
   public synchronized void stop() {
     try (OutputStream out = output) {
       if (out != null) {
-        out.flush();
+        writeRecords(out);
       }
     } catch (IOException e) {
       giveUp(e);
@@ -141,18 +146,20 @@ public final class SightingLog {
                 /* mark= */ 0,
                 node,
                 /* place= */ "")));
-    try (DataInputStream in =
-        new DataInputStream(new BufferedInputStream(Files.newInputStream(file.get())))) {
+    try (InputStream in = Files.newInputStream(file.get())) {
       List<String> names = List.copyOf(numbersByName.keySet());
-      for (long read = 0; read < count; read++) {
-        in.readFully(record.clear().array());
+      ByteBuffer read = ByteBuffer.wrap(in.readNBytes(records.capacity()));
+      while (read.hasRemaining()) {
         receiver.accept(
             new MarkSighting(
-                record.getLong(),
-                KINDS.get(record.getInt()),
-                record.getInt(),
-                names.get(record.getInt()),
-                names.get(record.getInt())));
+                read.getLong(),
+                KINDS.get(read.getInt()),
+                read.getInt(),
+                names.get(read.getInt()),
+                names.get(read.getInt())));
+        if (!read.hasRemaining()) {
+          read = ByteBuffer.wrap(in.readNBytes(records.capacity()));
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

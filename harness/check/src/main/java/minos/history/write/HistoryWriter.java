@@ -1,5 +1,6 @@
 package minos.history.write;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -8,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import minos.history.Op;
 
 /**
- * Appends ops to a file as they happen. {@link #append} does not buffer, so a {@code kill -9} of
+ * Appends ops to a file as they happen. Unless it is created with a buffer, a {@code kill -9} of
  * Minos loses no ops. Not thread-safe.
  */
 public final class HistoryWriter implements AutoCloseable {
@@ -19,10 +20,16 @@ public final class HistoryWriter implements AutoCloseable {
 
   /** Creates the file if it does not exist; otherwise appends to it. */
   public HistoryWriter(Path file) throws IOException {
+    this(file, /* isBuffered= */ false);
+  }
+
+  /** Creates a writer that may hold whole lines back until {@link #flush}. */
+  public HistoryWriter(Path file, boolean isBuffered) throws IOException {
     this.file = file;
-    this.out =
+    OutputStream direct =
         Files.newOutputStream(
             file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+    this.out = isBuffered ? new BufferedOutputStream(direct) : direct;
   }
 
   /**
@@ -38,6 +45,10 @@ public final class HistoryWriter implements AutoCloseable {
     writeFailed = true; // stays true if print throws
     printer.print(op, out);
     writeFailed = false;
+  }
+
+  public void flush() throws IOException {
+    out.flush();
   }
 
   @Override

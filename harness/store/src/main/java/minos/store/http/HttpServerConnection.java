@@ -9,16 +9,17 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.cluster.AnswerBuffer;
 import minos.store.http.HttpClientPool.Request;
 import minos.store.http.HttpClientPool.Response;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHeaders;
@@ -114,16 +115,12 @@ final class HttpServerConnection implements AutoCloseable {
           DefaultConnectionReuseStrategy.INSTANCE.keepAlive(httpRequest, response, context);
       boolean hasExplicitEnd =
           entity == null || entity.isChunked() || entity.getContentLength() >= 0;
-      return new Response(
-          response.getCode(),
-          body,
-          hasExplicitEnd,
-          Stream.of(response.getHeaders())
-              .collect(
-                  Collectors.toMap(
-                      it -> it.getName().toLowerCase(Locale.ROOT),
-                      it -> Objects.toString(it.getValue(), ""),
-                      (first, later) -> first)));
+      Map<String, String> headers = new HashMap<>();
+      for (Header header : response.getHeaders()) {
+        headers.putIfAbsent(
+            header.getName().toLowerCase(Locale.ROOT), Objects.toString(header.getValue(), ""));
+      }
+      return new Response(response.getCode(), body, hasExplicitEnd, headers);
     } catch (HttpException e) {
       throw new IOException("the response is not HTTP: " + e.getMessage(), e);
     }

@@ -263,6 +263,9 @@ public final class RequestSender implements AutoCloseable {
 
   private static Map<String, String> filledHeaders(
       Map<String, String> headers, Map<String, String> placeholders) {
+    if (headers.isEmpty()) {
+      return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    }
     Map<String, String> values = new HashMap<>();
     for (String name : RequestTemplate.HEADER_PLACEHOLDERS) {
       values.computeIfAbsent(name, placeholders::get);

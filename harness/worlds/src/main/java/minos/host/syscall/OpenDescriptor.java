@@ -1,6 +1,9 @@
 package minos.host.syscall;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -11,12 +14,20 @@ record OpenDescriptor(long position, long flags) {
   private static final int O_APPEND = 0x400;
   private static final int RWF_DSYNC_OR_SYNC = 6;
   private static final int RWF_APPEND = 0x10;
+  private static final int FIRST_LINES_BYTES = 64;
   private static final int OFFSET_ARGUMENT = 3;
   private static final int PWRITEV2_FLAGS_ARGUMENT = 5;
 
   static OpenDescriptor of(CallListener.Call call) throws IOException {
     // As in "pos:\t12\nflags:\t0100001\n".
-    String[] lines = Files.readString(call.procFile("fdinfo/" + call.descriptor())).split("\n", 3);
+    byte[] start = new byte[FIRST_LINES_BYTES];
+    // The server waits, so this makes one read, and none to find the size or the end.
+    try (InputStream in = Files.newInputStream(call.procFile("fdinfo/" + call.descriptor()))) {
+      if (in.read(start) <= 0) {
+        throw new EOFException("the descriptor is gone");
+      }
+    }
+    String[] lines = new String(start, StandardCharsets.US_ASCII).split("\n", 3);
     long flags = Long.parseLong(value(lines[1]), /* radix= */ 8);
     if (call.syscall == SystemCall.PWRITEV2) {
       // The flags of this one call act like flags of the descriptor.
