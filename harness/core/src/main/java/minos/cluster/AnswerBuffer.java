@@ -21,7 +21,9 @@ public final class AnswerBuffer implements AutoCloseable {
       Math.max(2L * BYTES_MAX, Runtime.getRuntime().maxMemory() / 8);
 
   private static final AtomicLong TOTAL_BYTES = new AtomicLong();
-  private static final int CHUNK_BYTES = 1 << 13;
+
+  /** Small, since each answer gets a new chunk, and most are a few bytes long. */
+  private static final int CHUNK_BYTES = 1 << 9;
 
   private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 

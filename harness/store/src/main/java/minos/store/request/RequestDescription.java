@@ -98,7 +98,12 @@ public record RequestDescription(
   }
 
   private static boolean anyMatches(List<AnswerPattern> patterns, RequestResult.Answer answer) {
-    return patterns.stream().anyMatch(pattern -> pattern.matches(answer));
+    for (AnswerPattern pattern : patterns) {
+      if (pattern.matches(answer)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

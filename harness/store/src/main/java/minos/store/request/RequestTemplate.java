@@ -26,7 +26,9 @@ public sealed interface RequestTemplate {
   }
 
   default boolean hasPlaceholder(String placeholder) {
-    return templates().stream().anyMatch(text -> text.placeholders().contains(placeholder));
+    // Each compare-and-set asks, so the cheap test comes first.
+    return templates().stream()
+        .anyMatch(it -> it.text().contains(placeholder) && it.placeholders().contains(placeholder));
   }
 
   /**

@@ -132,7 +132,11 @@ final class RelayPorts implements AutoCloseable {
 
   private void update(Predicate<Link> filter) {
     if (mirrorsServers) {
-      links.stream().filter(filter).forEach(Link::update);
+      for (Link link : links) {
+        if (filter.test(link)) {
+          link.update();
+        }
+      }
     }
   }
 
