@@ -38,6 +38,8 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
    */
   public static final double TOLERATED_CLOCK_DRIFT = 0.99;
 
+  private static final int ELECTION_TIMEOUTS_PER_TAKEOVER = 10;
+
   private final List<NodeId> servers;
   private final RaftRules rules;
   private final Optional<DeviationCounter> deviationCounter;
@@ -69,6 +71,11 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     TimingAssumptions timing =
         new TimingAssumptions(TOLERATED_CLOCK_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
     this.monitor = clusterClock.map(clock -> new InvariantMonitor(servers, timing, clock));
+  }
+
+  @Override
+  public Duration takeover() {
+    return tuning.timeouts().electionMin().multipliedBy(ELECTION_TIMEOUTS_PER_TAKEOVER);
   }
 
   @Override

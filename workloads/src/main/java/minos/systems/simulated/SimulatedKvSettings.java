@@ -29,7 +29,8 @@ public record SimulatedKvSettings(
     CompactionSettings compaction,
     int sessionExpirySpeedup,
     boolean slowToApply,
-    Duration serverTimeout) {
+    Duration serverTimeout,
+    RaftTimeouts timeouts) {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
   private static final int MIN_WINDOW_BYTES = 512;
@@ -57,7 +58,8 @@ public record SimulatedKvSettings(
               /* thresholdBytes= */ 16 * KIB, /* retainedBytes= */ 4 * KIB, /* chunkBytes= */ KIB),
           /* sessionExpirySpeedup= */ 1,
           /* slowToApply= */ false,
-          SHORT_SERVER_TIMEOUT);
+          SHORT_SERVER_TIMEOUT,
+          RaftTimeouts.DEFAULT);
 
   /**
    * Draws random settings from a seed.
@@ -86,7 +88,8 @@ public record SimulatedKvSettings(
         /* slowToApply= */ tuningSeed.child("apply").below(4) == 0,
         /* serverTimeout= */ tuningSeed
             .child("patience")
-            .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)));
+            .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)),
+        RaftTimeouts.DEFAULT);
   }
 
   /** A copy with very small files, so that file faults and crash points take effect often. */
@@ -101,7 +104,8 @@ public record SimulatedKvSettings(
             compaction.chunkBytes()),
         sessionExpirySpeedup,
         slowToApply,
-        serverTimeout);
+        serverTimeout,
+        timeouts);
   }
 
   public SimulatedKvSettings withLeases(boolean enabled) {
@@ -112,7 +116,20 @@ public record SimulatedKvSettings(
         compaction,
         sessionExpirySpeedup,
         slowToApply,
-        serverTimeout);
+        serverTimeout,
+        timeouts);
+  }
+
+  public SimulatedKvSettings withTimeouts(RaftTimeouts others) {
+    return new SimulatedKvSettings(
+        leases,
+        segmentBytes,
+        batchBytes,
+        compaction,
+        sessionExpirySpeedup,
+        slowToApply,
+        serverTimeout,
+        others);
   }
 
   RaftConfig raftConfig(NodeId self, List<NodeId> servers, long incarnation, long seed) {
@@ -122,7 +139,7 @@ public record SimulatedKvSettings(
         self,
         incarnation,
         Membership.of(servers),
-        RaftTimeouts.DEFAULT,
+        timeouts,
         new RaftConfig.Batching(batchBytes, windowBytes, /* minimizesMessages= */ false),
         seed,
         leases ? OptionalDouble.of(RaftKvSimulation.TOLERATED_CLOCK_DRIFT) : OptionalDouble.empty(),
