@@ -23,6 +23,12 @@ public record CallPoint(
   /** The kind {@code call number 3} matches the third call on any file. */
   public static final String NUMBERED_KIND_PREFIX = "call number ";
 
+  /**
+   * This kind matches a write to any file whose previous call was a write, too, as after a skipped
+   * sync.
+   */
+  public static final String REPEATED_WRITE = "write after write";
+
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(

@@ -36,7 +36,11 @@ public record StoreEvent(Kind kind, String node) {
     /** A node has removed old data. */
     COMPACTION,
     /** A node has made the system call at which a fault was set to strike. */
-    ARMED_CALL;
+    ARMED_CALL,
+    /** A write was acknowledged before a majority had synced it. */
+    UNSYNCED_WRITE,
+    /** A node has answered a read without hearing from a peer meanwhile. */
+    LOCAL_READ;
 
     /** Events that occur only once a store has enough data. */
     public static final Set<Kind> MAINTENANCE =

@@ -45,6 +45,11 @@ public final class MarkedFiles {
     return log.isRecording();
   }
 
+  /** Whether the store has acknowledged a write that no majority had synced. */
+  public boolean hasSeenUnsyncedWrite() {
+    return log.copies().hasSeenUnsyncedWrite();
+  }
+
   /** The names of the files that have marks. */
   public List<String> names() {
     return files.keySet().stream().filter(this::hasMarks).toList();

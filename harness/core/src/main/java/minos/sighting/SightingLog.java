@@ -39,6 +39,8 @@ public final class SightingLog {
   private volatile @Nullable OutputStream output;
   private volatile LongSupplier clock = () -> 0;
   private volatile boolean areMarksRefused;
+  private volatile boolean isFollowing;
+  private final LiveCopies copies = new LiveCopies();
 
   /** A phrase with the last calls on the files that a power loss has changed. */
   public record LastCalls(long nanos, String description) {}
@@ -54,8 +56,21 @@ public final class SightingLog {
     }
   }
 
+  /**
+   * Keeps {@link #copies} current, even without a file, so that a seed aims the same faults in a
+   * run and in its repetitions.
+   */
+  public void follow(LongSupplier runClock) {
+    clock = runClock;
+    isFollowing = true;
+  }
+
+  public LiveCopies copies() {
+    return copies;
+  }
+
   public boolean isRecording() {
-    return output != null;
+    return output != null || isFollowing;
   }
 
   /** Makes clients send the plain values. */
@@ -80,6 +95,9 @@ public final class SightingLog {
   }
 
   synchronized void add(MarkSighting sighting) {
+    if (isFollowing) {
+      copies.add(sighting);
+    }
     OutputStream out = output;
     if (out == null) {
       return;
@@ -123,6 +141,7 @@ public final class SightingLog {
   }
 
   public synchronized void stop() {
+    isFollowing = false;
     try (OutputStream out = output) {
       if (out != null) {
         writeRecords(out);

@@ -68,7 +68,7 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
     steps.addAll(choice.steps());
     // A blackout (a power loss of all nodes) may be skipped or repeated. It does not advance the
     // seed, so the later rounds get the same seeds either way.
-    Seed nextSeed = choice.kind() == PastRounds.RoundKind.BLACKOUT ? seed : seed.next();
+    Seed nextSeed = choice.kind() == RoundKind.BLACKOUT ? seed : seed.next();
     return Optional.of(
         new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, choice.past())));
   }

@@ -18,57 +18,33 @@ import minos.fault.NamedFaults;
  */
 record PastRounds(
     Map<RoundKind, Integer> roundsByKind,
-    Map<RoundKind, Integer> faultsByKind,
+    int faultCount,
     Map<FaultType, Integer> triesByType,
     Optional<FollowerLag> lag) {
 
-  static final PastRounds NONE = new PastRounds(Map.of(), Map.of(), Map.of(), Optional.empty());
+  static final PastRounds NONE =
+      new PastRounds(Map.of(), /* faultCount= */ 0, Map.of(), Optional.empty());
 
   /** Rounds prefer an untested entry of {@code --faults} until it has had this many tries. */
   private static final int TRIES_MAX = 5;
 
-  /** The kinds of rounds that have a limit or a quota. */
-  enum RoundKind {
-    /** A power loss of all nodes. */
-    BLACKOUT,
-    /** A long outage of the leader. */
-    LONG_ISOLATION,
-    /**
-     * A {@link SuccessionRound}, which forces a chosen follower to lead. An {@link OutageRound}
-     * that is drawn instead of one also has this kind.
-     */
-    SUCCESSION,
-    /** Repeated interruptions of one follower's catch-up. */
-    CATCH_UP,
-    OTHER
-  }
-
   PastRounds withRound(RoundKind kind, List<FaultType> injectedTypes) {
     Map<RoundKind, Integer> rounds = new HashMap<>(roundsByKind);
     rounds.merge(kind, 1, Integer::sum);
-    Map<RoundKind, Integer> faults = new HashMap<>(faultsByKind);
-    faults.merge(kind, injectedTypes.size(), Integer::sum);
+
     Map<FaultType, Integer> tries = new HashMap<>(triesByType);
     if (kind != RoundKind.BLACKOUT) {
       injectedTypes.stream().distinct().forEach(type -> tries.merge(type, 1, Integer::sum));
     }
-    return new PastRounds(rounds, faults, tries, lag);
+    return new PastRounds(rounds, faultCount + injectedTypes.size(), tries, lag);
   }
 
   PastRounds withLag(FollowerLag newLag) {
-    return new PastRounds(roundsByKind, faultsByKind, triesByType, Optional.of(newLag));
+    return new PastRounds(roundsByKind, faultCount, triesByType, Optional.of(newLag));
   }
 
   int roundCount(RoundKind kind) {
     return roundsByKind.getOrDefault(kind, 0);
-  }
-
-  int faultCount() {
-    return faultsByKind.values().stream().mapToInt(Integer::intValue).sum();
-  }
-
-  int faultCount(RoundKind kind) {
-    return faultsByKind.getOrDefault(kind, 0);
   }
 
   /** The untested fault types, except those that this run has given up on. */

@@ -94,10 +94,7 @@ final class RoundBuilder {
   }
 
   RoundStep injectAtSyscall(FaultType type, String node, CallPoint point) {
-    Fault fault =
-        new Fault.Resolved(
-            Fault.onNodes(type, List.of(node)),
-            new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
+    Fault fault = changing(type, node, new NodeChange.AtCall(point));
     RoundStep heal =
         inject(
             type,
@@ -115,6 +112,11 @@ final class RoundBuilder {
     FaultType type = BuiltInFaultType.STALL_AT_CALL;
     return injectAtSyscall(
         type, node, drawCallPoint(type).withHoldMillis(nanos / 1_000_000).withTiming(when));
+  }
+
+  static Fault changing(FaultType type, String node, NodeChange change) {
+    return new Fault.Resolved(
+        Fault.onNodes(type, List.of(node)), new FaultValue.Changes(Map.of(node, change)));
   }
 
   private CallPoint drawCallPoint(FaultType type) {

@@ -109,7 +109,10 @@ record RoundSchedule(
     boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
     // Writes count from the start of this step; other events count from the start of the last
     // action.
-    long sinceNanos = isWrite ? waits.startNanos() : position.lastActionNanos();
+    long sinceNanos =
+        isWrite || await.event() == StoreEvent.Kind.UNSYNCED_WRITE
+            ? waits.startNanos()
+            : position.lastActionNanos();
     boolean needsNewlyInvokedWrite = isWrite && await.purpose() != RoundStep.Purpose.TRIGGER;
     boolean occurred =
         needsNewlyInvokedWrite

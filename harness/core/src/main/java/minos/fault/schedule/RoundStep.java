@@ -15,6 +15,9 @@ sealed interface RoundStep {
     START,
     /** The moment for the next fault. */
     TRIGGER,
+    /** An answer that a fault could turn into a contradiction. */
+    WEAK_MOMENT,
+
     /** Like TRIGGER, but after isolating the leader, so the wait measures an election. */
     ELECTION,
     /** Progress by the majority despite the active faults. */

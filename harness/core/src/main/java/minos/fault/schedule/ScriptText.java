@@ -52,6 +52,8 @@ public final class ScriptText {
           case HEAL -> "a healing";
           case ARMED_CALL -> "the call of an armed fault"; // the system call it waited for
           case FAILED_WRITE -> "a failed write";
+          case UNSYNCED_WRITE -> "a write that no majority had synced";
+          case LOCAL_READ -> "a read that no peer confirmed";
           case BALLAST -> "ballast has begun";
           case VOTE, WRITE, RESTART, LOG_LINE, SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION ->
               "a " + event.label().replace('-', ' ');

@@ -74,8 +74,17 @@ public record StoreView(
    * @param nanos when the event was seen
    * @param beganNanos for writes, the latest invocation time among the events of this kind so far;
    *     otherwise equals {@code nanos}
+   * @param holders the nodes that had synced an unsynced write
    */
-  public record SeenEvent(String node, long nanos, long beganNanos) {}
+  public record SeenEvent(String node, long nanos, long beganNanos, List<String> holders) {
+    public SeenEvent(String node, long nanos, long beganNanos) {
+      this(node, nanos, beganNanos, /* holders= */ List.of());
+    }
+  }
+
+  boolean hasSeen(StoreEvent.Kind event) {
+    return events.containsKey(event);
+  }
 
   boolean hasSeen(StoreEvent.Kind event, long sinceNanos) {
     SeenEvent latest = events.get(event);

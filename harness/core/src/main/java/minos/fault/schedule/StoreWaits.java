@@ -41,6 +41,8 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
     return switch (await.purpose()) {
       case START -> Math.max(2 * view.failoverNanos(), STARTUP_TIMEOUT_NANOS);
       case MAJORITY -> view.failoverNanos();
+      case WEAK_MOMENT -> 2 * loadUnitNanos();
+
       case RECOVERY -> 2 * view.failoverNanos();
       case TRIGGER, ELECTION -> eventTimeoutNanos(await.event());
     };

@@ -1,6 +1,7 @@
 package minos.run.loop;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import minos.run.Coverage;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
+import minos.sighting.SightingLog;
 import minos.time.Time;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private final Map<String, Tally> talliesByOperationName = new TreeMap<>();
   private final Tally total = new Tally();
   private final FaultObserver observer;
+  private Optional<WeakMoments> weakMoments = Optional.empty();
   private final Map<String, Coverage.Successes> successesByNode = new HashMap<>();
   private final ChangedObjects changedObjects = new ChangedObjects();
   private long nextIndex;
@@ -101,12 +104,23 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
       boolean isWrite = OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
       String answeringNode = String.valueOf(completion.extra().getOrDefault("node", node));
       changedObjects.onSuccess(invocation, completion.value(), answeringNode);
+      weakMoments.ifPresent(it ->
+          it.onSuccess(
+              invocation,
+              String.valueOf(completion.extra().getOrDefault(Op.REDIRECTED_TO, answeringNode)),
+              op.time()));
       successesByNode.merge(
           answeringNode,
           new Coverage.Successes(/* reads= */ isWrite ? 0 : 1, /* changes= */ isWrite ? 1 : 0),
           Coverage.Successes::plus);
       tally.latency.recordValue(op.time() - invocation.time());
     }
+  }
+
+  /** Begins to report the moments at which a fault is likely to show a bug. */
+  void watchWeakMoments(SightingLog sightings, List<String> nodes) {
+    sightings.follow(this::nanosSinceStart);
+    weakMoments = Optional.of(new WeakMoments(sightings.copies(), nodes, observer.events()));
   }
 
   /** Records the invocation or the completion of a fault or of its healing. */

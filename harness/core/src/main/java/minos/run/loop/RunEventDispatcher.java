@@ -10,6 +10,7 @@ import minos.fault.Situation;
 import minos.fault.schedule.StoreView;
 import minos.run.FaultPlan;
 import minos.run.ballast.BallastLoad;
+import minos.sighting.SightingLog;
 
 /**
  * Forwards faults and store events to the components that react to them. Used on the run's event
@@ -27,6 +28,7 @@ final class RunEventDispatcher {
   private final SteadyLeaderTracker steadyLeader;
   private final boolean reactsToStore;
   private final List<String> nodes;
+  private final Optional<SightingLog> sightings;
   private Optional<BallastLoad> ballast = Optional.empty();
   private Optional<String> cutOffLeader = Optional.empty();
 
@@ -45,6 +47,7 @@ final class RunEventDispatcher {
     this.situations = new SituationCounter(nodes, plan.storeMemory());
     this.steadyLeader = new SteadyLeaderTracker(cluster);
     this.reactsToStore = plan.schedule().reactsToStore();
+    this.sightings = cluster.sightingLog();
   }
 
   /**
@@ -56,6 +59,7 @@ final class RunEventDispatcher {
     ballast = ballastLoad;
     if (reactsToStore) {
       leaders.watchStore(() -> onElection(reserve));
+      sightings.ifPresent(it -> recorder.watchWeakMoments(it, nodes));
       recorder.observer().events().listen(this::onEvent);
     } else if (ballast.isPresent()) {
       leaders.watchStore(() -> {}); // the ballast listens to the events itself

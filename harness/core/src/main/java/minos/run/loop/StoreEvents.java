@@ -63,12 +63,17 @@ final class StoreEvents {
     listeners.forEach(listener -> listener.accept(event.kind()));
   }
 
+  void add(StoreEvent.Kind kind, StoreView.SeenEvent event) {
+    latestByKind.put(kind, event);
+    listeners.forEach(listener -> listener.accept(kind));
+  }
+
   /** The latest event of each kind, on the fault schedule's clock, which lags by this much. */
   Map<StoreEvent.Kind, StoreView.SeenEvent> latestShiftedBack(long lagNanos) {
     Map<StoreEvent.Kind, StoreView.SeenEvent> shifted = new EnumMap<>(latestByKind);
     shifted.replaceAll((kind, seen) ->
         new StoreView.SeenEvent(
-            seen.node(), seen.nanos() - lagNanos, seen.beganNanos() - lagNanos));
+            seen.node(), seen.nanos() - lagNanos, seen.beganNanos() - lagNanos, seen.holders()));
     return shifted;
   }
 }

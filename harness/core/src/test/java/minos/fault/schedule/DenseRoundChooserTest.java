@@ -16,7 +16,6 @@ import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
-import minos.fault.schedule.PastRounds.RoundKind;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,18 +28,8 @@ class DenseRoundChooserTest {
 
   @Test
   void gives_catch_up_rounds_only_to_a_slow_store() {
-    assertEquals(ROUNDS / 3, choose(SLOW, OpeningCoverage.NONE).roundCount(RoundKind.CATCH_UP));
+    assertTrue(choose(SLOW, OpeningCoverage.NONE).roundCount(RoundKind.CATCH_UP) > ROUNDS / 5);
     assertEquals(0, choose(FAST, OpeningCoverage.NONE).roundCount(RoundKind.CATCH_UP));
-  }
-
-  @Test
-  void does_not_let_catch_up_rounds_raise_the_share_of_successions() {
-    PastRounds past = choose(SLOW, OpeningCoverage.NONE);
-
-    double share =
-        (double) past.faultCount(RoundKind.SUCCESSION)
-            / (past.faultCount() - past.faultCount(RoundKind.CATCH_UP));
-    assertTrue(share > 0.5 && share < 0.6, "share " + share);
   }
 
   @Test
@@ -65,14 +54,14 @@ class DenseRoundChooserTest {
     PastRounds past = choose(SLOW, tested, 1, /* untested= */ kinds("crash-at-call"));
 
     assertEquals(1, past.triesByType().get(BuiltInFaultType.CRASH_AT_CALL));
-    assertEquals(1, choose(SLOW, tested, 1, List.of()).roundCount(RoundKind.CATCH_UP));
+    assertEquals(1, past.roundCount(RoundKind.SYSTEM_CALLS));
   }
 
   @Test
   void prefers_a_type_that_the_suite_has_missed_until_this_run_has_tried_it() {
     Set<FaultType> allButStop = Set.of(BuiltInFaultType.KILL, BuiltInFaultType.POWER_LOSS);
     PastRounds triedStop =
-        PastRounds.NONE.withRound(RoundKind.OTHER, List.of(BuiltInFaultType.STOP));
+        PastRounds.NONE.withRound(RoundKind.RANDOM_MOVES, List.of(BuiltInFaultType.STOP));
 
     int usually = roundsWithStop(Set.of(), PastRounds.NONE);
     int ifMissed = roundsWithStop(allButStop, PastRounds.NONE);

@@ -132,6 +132,10 @@ final class CallSightings {
     }
   }
 
+  boolean hasSeenUnsyncedWrite() {
+    return files.hasSeenUnsyncedWrite();
+  }
+
   /** A sync outside the data folder may hold values, too. */
   void recordOtherSync() {
     files.syncUnknownData();

@@ -109,13 +109,18 @@ final class CallTrap {
   }
 
   private void recordCall(String kind) {
-    callCount++;
+    if (canHit(kind)) {
+      callCount++;
+    }
     seenKinds.add(kind);
     wasIdle |= sinceTrapSet.nanos() - lastCallNanos > IDLE_NANOS;
     lastCallNanos = sinceTrapSet.nanos();
   }
 
   private boolean shouldTrigger(String kind) {
+    if (target.kind().equals(CallPoint.REPEATED_WRITE)) {
+      return kind.startsWith("write ") && kind.endsWith(" after write");
+    }
     if (targetsNthCall()) {
       return target.kind().equals(CallPoint.NUMBERED_KIND_PREFIX + callCount);
     }
@@ -130,11 +135,15 @@ final class CallTrap {
     if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
     }
-    if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
+    if (!canHit(kind)) {
       return false;
     }
     double probability = pickProbability(kind);
     return random.nextDouble() < probability;
+  }
+
+  private boolean canHit(String kind) {
+    return target.action() != CallPoint.Action.FAIL || NEEDS_SPACE.matcher(kind).lookingAt();
   }
 
   private double pickProbability(String kind) {

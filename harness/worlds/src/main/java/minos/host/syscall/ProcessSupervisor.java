@@ -169,7 +169,10 @@ public final class ProcessSupervisor extends Supervisor {
 
   @Override
   boolean allowsCaching() {
-    return diskRule.equals(DiskRule.HEALTHY) && !expectsPowerLoss;
+    // A cached sync also covers the next writes, and so would hide a sync that the store skips.
+    return diskRule.equals(DiskRule.HEALTHY)
+        && !expectsPowerLoss
+        && sightings.filter(CallSightings::hasSeenUnsyncedWrite).isEmpty();
   }
 
   @Override

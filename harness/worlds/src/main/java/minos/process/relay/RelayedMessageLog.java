@@ -72,6 +72,7 @@ final class RelayedMessageLog implements AutoCloseable {
   /** Logs the marks in the next delivered bytes of a stream. */
   void logMarks(long nanos, int source, int target, MarkScanner stream, byte[] bytes) {
     if (source >= 0 && target >= 0 && source != target && sightings.isRecording()) {
+      sightings.copies().heard(nodes.get(target), nanos);
       stream.add(
           bytes, mark -> sightings.received(nanos, mark, nodes.get(target), nodes.get(source)));
     }
