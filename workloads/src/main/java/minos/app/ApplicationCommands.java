@@ -4,8 +4,6 @@ import java.util.List;
 import minos.app.bench.BenchCommand;
 import minos.app.course.CourseCommand;
 import minos.app.flaws.FlawsCommand;
-import minos.app.init.InitCommand;
-import minos.app.init.TryCommand;
 import minos.app.maelstrom.MaelstromCommand;
 import minos.app.maelstrom.MaelstromTestCommand;
 import minos.app.shell.ShellCommand;
@@ -22,8 +20,6 @@ public final class ApplicationCommands implements SubcommandSource {
         FlawsCommand::new,
         console -> new ShellCommand(console, System.in),
         CourseCommand::new,
-        TryCommand::new,
-        InitCommand::new,
         console -> new MaelstromCommand(),
         new NestedSubcommand(/* parent= */ "maelstrom", MaelstromTestCommand::new));
   }

@@ -1,4 +1,4 @@
-package minos.app.init;
+package minos.gallery;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

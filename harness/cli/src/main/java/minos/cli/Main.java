@@ -20,6 +20,8 @@ import minos.cli.ci.CiErrorReport;
 import minos.cli.folder.CleanCommand;
 import minos.cli.folder.ResultsCommand;
 import minos.cli.folder.ServeCommand;
+import minos.cli.init.InitCommand;
+import minos.cli.init.TryCommand;
 import minos.cli.options.OptionConverters;
 import minos.cli.run.HuntCommand;
 import minos.cli.run.ReplayCommand;
@@ -202,6 +204,8 @@ public final class Main {
     commands.put("list", () -> new ListCommand(console, extensions));
     commands.put("doctor", () -> new DoctorCommand(console));
     commands.put("self-test", () -> new SelfTestCommand(console, extensions));
+    commands.put("try", () -> new TryCommand(console));
+    commands.put("init", () -> new InitCommand(console));
     return commands;
   }
 

@@ -1,4 +1,4 @@
-package minos.app.init;
+package minos.cli.init;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,13 +13,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionDraft;
-import minos.app.init.project.DescriptionText;
-import minos.app.init.project.DocumentedCommands;
-import minos.app.init.watch.WatchedDescription;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
+import minos.cli.init.project.DescriptionDraft;
+import minos.cli.init.project.DescriptionText;
+import minos.cli.init.project.DocumentedCommands;
+import minos.cli.init.watch.WatchedDescription;
 import minos.cluster.ClusterFailed;
 import minos.report.Paint;
 import minos.run.RunDescription;

@@ -1,4 +1,4 @@
-package minos.app.init;
+package minos.cli.init;
 
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package minos.app.init;
+package minos.cli.init;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,8 +21,8 @@ import minos.cli.Console;
 import minos.cluster.StoreChoices;
 import minos.host.syscall.FileCallRecorder;
 import minos.local.FreePorts;
+import minos.local.LocalProgram;
 import minos.store.StoreTrial;
-import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -180,7 +180,7 @@ class InitCommandTest {
   @Tag("long")
   void describes_the_cluster_that_it_has_watched_tries_that_and_ends_all_servers()
       throws Exception {
-    String unused = InstalledInterpreter.needed("python3");
+    assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
     write("kv.py", SERVER);
     int first = FreePorts.allocate();
     int second = IntStream.range(0, 4).map(any -> freePort()).max().orElseThrow();
@@ -224,7 +224,7 @@ class InitCommandTest {
   @Test
   void copies_settings_that_servers_read_and_objects_to_data_that_stays_in_the_project()
       throws Exception {
-    String unused = InstalledInterpreter.needed("python3");
+    assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
     assumeTrue(FileCallRecorder.canWatch(""));
     write("kv.conf", "sync always\n");
     write("unread.conf", "");

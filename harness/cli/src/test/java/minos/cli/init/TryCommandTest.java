@@ -1,7 +1,8 @@
-package minos.app.init;
+package minos.cli.init;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,8 +15,8 @@ import java.util.List;
 import minos.cli.Console;
 import minos.cluster.StoreChoices;
 import minos.cluster.World;
+import minos.local.LocalProgram;
 import minos.store.StoreTrial;
-import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -27,7 +28,7 @@ import picocli.CommandLine;
 @DisplayName("minos try")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TryCommandTest {
-  private static final Path PROGRAMS = Path.of("..", "docs", "programs").toAbsolutePath();
+  private static final Path PROGRAMS = Path.of("../..", "docs", "programs").toAbsolutePath();
 
   @TempDir private Path folder = Path.of(".");
 
@@ -35,7 +36,7 @@ class TryCommandTest {
 
   @BeforeEach
   void needsPython() {
-    String unused = InstalledInterpreter.needed("python3");
+    assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
   }
 
   @Test

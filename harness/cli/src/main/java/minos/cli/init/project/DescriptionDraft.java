@@ -1,7 +1,7 @@
-package minos.app.init.project;
+package minos.cli.init.project;
 
-import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
-import static minos.app.init.project.DescriptionText.quoted;
+import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
+import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package minos.app.init.project;
+package minos.cli.init.project;
 
 import java.nio.file.Path;
 import java.util.List;

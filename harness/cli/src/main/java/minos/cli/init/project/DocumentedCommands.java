@@ -1,4 +1,4 @@
-package minos.app.init.project;
+package minos.cli.init.project;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 /**
  * Drafts a store description from the files of a user's project. Start with {@link
- * minos.app.init.project.DescriptionDraft}.
+ * minos.cli.init.project.DescriptionDraft}.
  */
 @NullMarked
-package minos.app.init.project;
+package minos.cli.init.project;
 
 import org.jspecify.annotations.NullMarked;

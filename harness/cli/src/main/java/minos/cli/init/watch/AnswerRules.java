@@ -1,8 +1,8 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
-import static minos.app.init.project.DescriptionText.quoted;
-import static minos.app.init.watch.RequestProbe.PROBE_VALUE;
+import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
+import static minos.cli.init.project.DescriptionText.quoted;
+import static minos.cli.init.watch.RequestProbe.PROBE_VALUE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.json.JsonTrees;
 import minos.store.request.RequestResult.Answer;
 import minos.store.request.TextTemplate;

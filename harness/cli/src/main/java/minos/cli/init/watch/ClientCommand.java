@@ -1,11 +1,11 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.quoted;
+import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.local.CommandSplitter;
 import minos.local.ShellText;
 import minos.store.request.RequestTemplate;

@@ -1,6 +1,6 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.quoted;
+import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 import minos.text.Base64Text;

@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -7,8 +7,8 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
+import minos.cli.init.project.DescriptionText;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 

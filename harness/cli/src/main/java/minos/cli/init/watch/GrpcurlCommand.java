@@ -1,6 +1,6 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.quoted;
+import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.store.grpc.GrpcClient;
 import minos.store.grpc.GrpcMethod;
 import minos.store.grpc.ProtoFiles;

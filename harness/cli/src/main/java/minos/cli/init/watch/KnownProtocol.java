@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionDraft;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionDraft;
+import minos.cli.init.project.DescriptionText;
 import minos.text.Base64Text;
 
 /** The protocols with a built-in client. Each is detected by its response to a probe message. */

@@ -1,6 +1,6 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
+import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
+import minos.cli.init.project.DescriptionText;
 import minos.store.request.ExchangeLog;
 import minos.store.request.Placeholders;
 import minos.store.request.RequestDescription;

@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionDraft;
-import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
+import minos.cli.init.project.DescriptionDraft;
+import minos.cli.init.project.DescriptionText;
 import minos.json.JsonTrees;
 import minos.store.http.TlsSettings;
 import minos.store.request.RequestSender;

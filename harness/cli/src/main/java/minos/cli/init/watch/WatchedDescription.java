@@ -1,7 +1,7 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
-import static minos.app.init.project.DescriptionText.quoted;
+import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
+import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import minos.app.init.project.DescriptionText;
 import minos.cli.BadArguments;
+import minos.cli.init.project.DescriptionText;
 import minos.host.syscall.SupervisorProbe;
 import minos.local.ShellText;
 import minos.time.WallClock;

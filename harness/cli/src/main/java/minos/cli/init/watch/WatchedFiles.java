@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.host.syscall.FileCallRecorder.FileUse;
 import minos.host.syscall.FileCallRecorder.UseKind;
 

@@ -1,6 +1,6 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
+import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 
 /**
  * The ports of the servers that {@code minos init} has watched, and how the store description lists

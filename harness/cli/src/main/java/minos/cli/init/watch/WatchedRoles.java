@@ -1,9 +1,9 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 
 /**
  * Writes the commands and roles of the servers that {@code minos init} watched. All servers share

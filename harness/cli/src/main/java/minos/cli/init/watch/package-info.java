@@ -1,8 +1,8 @@
 /**
  * Infers a store description by watching the user's cluster. Start with {@link
- * minos.app.init.watch.WatchedDescription}.
+ * minos.cli.init.watch.WatchedDescription}.
  */
 @NullMarked
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import org.jspecify.annotations.NullMarked;

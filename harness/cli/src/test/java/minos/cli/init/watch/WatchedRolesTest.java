@@ -1,4 +1,4 @@
-package minos.app.init.watch;
+package minos.cli.init.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import minos.app.init.project.DescriptionText;
+import minos.cli.init.project.DescriptionText;
 import minos.cluster.StoreChoices;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
