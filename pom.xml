@@ -108,6 +108,11 @@
       </dependency>
       <dependency>
         <groupId>minos</groupId>
+        <artifactId>minos-disk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>minos</groupId>
         <artifactId>minos-worlds</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -686,7 +691,7 @@
             <configuration>
               <fork>true</fork>
               <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-serial,-exports,-requires-automatic,-module</arg>
+                <arg>-Xlint:all,-path,-processing,-serial,-exports,-requires-automatic,-module</arg>
                 <arg>-Xdoclint:all/protected,-missing</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>

@@ -15,6 +15,7 @@
 
   <modules>
     <module>check</module>
+    <module>disk</module>
     <module>core</module>
     <module>worlds</module>
     <module>store</module>

@@ -19,6 +19,17 @@
 
   <dependencies>
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-disk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-disk</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only simulations use it, to count where a flaw matters: a server runs without it. -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
@@ -26,7 +37,6 @@
   </dependencies>
 
   <build>
-    <finalName>minos-node</finalName>
     <resources>
       <resource>
         <!-- So that the image can be built from the class path alone. -->
@@ -39,40 +49,31 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The server's jar has to run alone, so it has its own copy of the classes of minos.disk.
-             With their own folder as a source root, Maven would look for Disk.class outside its package, and compile in every build. -->
+        <!-- target/minos-node.jar runs alone, wherever it is copied. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>copy-disk-sources</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <sync todir="${project.build.directory}/generated-sources/disk">
-                  <fileset dir="${project.basedir}/../harness/worlds/src/main/java" includes="minos/disk/**"/>
-                </sync>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>
-              <goal>add-source</goal>
+              <goal>shade</goal>
             </goals>
             <configuration>
-              <sources>
-                <source>${project.build.directory}/generated-sources/disk</source>
-              </sources>
+              <outputFile>${project.build.directory}/minos-node.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>minos:minos-disk</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>minos:minos-disk</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>
@@ -86,6 +87,10 @@
               <mainClass>minos.node.NodeMain</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <!-- For java -jar in the archive's folder lib. -->
+              <Class-Path>minos-disk-${project.version}.jar</Class-Path>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>minos</groupId>
+      <artifactId>minos-disk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
       <artifactId>minos-core</artifactId>
     </dependency>
     <dependency>

@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>minos</groupId>
+      <artifactId>minos-disk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
       <artifactId>minos-core</artifactId>
       <exclusions>
         <exclusion>

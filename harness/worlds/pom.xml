@@ -23,6 +23,10 @@
   <dependencies>
     <dependency>
       <groupId>minos</groupId>
+      <artifactId>minos-disk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>minos</groupId>
       <artifactId>minos-core</artifactId>
     </dependency>
     <dependency>

@@ -119,6 +119,7 @@ class DocNamesTest {
         List.of(
             "harness/check",
             "harness/core",
+            "harness/disk",
             "harness/worlds",
             "harness/store",
             "harness/cli",

@@ -63,6 +63,7 @@ class ExhaustiveSwitchTest {
         List.of(
             "harness/check",
             "harness/core",
+            "harness/disk",
             "harness/worlds",
             "harness/store",
             "harness/cli",

@@ -158,6 +158,7 @@ class SourceStyleTest {
         List.of(
             "harness/check",
             "harness/core",
+            "harness/disk",
             "harness/worlds",
             "harness/store",
             "harness/cli",

@@ -16,6 +16,7 @@ import minos.cluster.KnownBug;
 import minos.cluster.ObservedViolation;
 import minos.cluster.StartProgress;
 import minos.cluster.World;
+import minos.disk.Disk;
 import minos.gallery.fetch.PackagesUnavailableException;
 import minos.gallery.fetch.StoreCache;
 import minos.history.Op;
@@ -74,7 +75,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
     String key = cache.root() + " " + store.systemName(version.name());
     Class<?> adapter = ADAPTERS.get(key);
     if (adapter == null) {
-      String minosClassPath = ClassPaths.of(SimSystem.class, Cluster.class, Op.class);
+      String minosClassPath = ClassPaths.of(SimSystem.class, Disk.class, Cluster.class, Op.class);
       Path folder =
           cache.ensureFetched(
               store.name(),

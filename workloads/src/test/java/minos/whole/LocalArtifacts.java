@@ -16,7 +16,7 @@ final class LocalArtifacts {
    */
   static void install(Path repository) throws IOException {
     install(repository, "minos-parent", "pom.xml", "");
-    for (String module : List.of("check", "core", "worlds", "store", "junit")) {
+    for (String module : List.of("check", "core", "disk", "worlds", "store", "junit")) {
       String folder = "harness/" + module;
       install(
           repository,
@@ -29,7 +29,7 @@ final class LocalArtifacts {
         "minos-harness",
         "harness/cli/pom.xml",
         "harness/cli/target/minos-harness-%s.jar");
-    install(repository, "minos-node", "node-image/pom.xml", "node-image/target/minos-node.jar");
+    install(repository, "minos-node", "node-image/pom.xml", "node-image/target/minos-node-%s.jar");
     install(repository, "minos-workloads", "workloads/pom.xml", "workloads/target/minos.jar");
   }
 

@@ -28,7 +28,12 @@ class PomTest {
   private static final Path HOME = Path.of("..");
   private static final List<String> HARNESS =
       List.of(
-          "harness/check/", "harness/core/", "harness/worlds/", "harness/store/", "harness/cli/");
+          "harness/check/",
+          "harness/core/",
+          "harness/disk/",
+          "harness/worlds/",
+          "harness/store/",
+          "harness/cli/");
 
   /**
    * minos-junit excludes the libraries of the harness. In a project that names it before
@@ -82,8 +87,11 @@ class PomTest {
   /** Those that come with an artifact: not optional, nor for its build or tests only. */
   private static Set<String> libraries(String pom) throws Exception {
     Set<String> libraries = new TreeSet<>();
-    for (Element dependency :
-        children(children(project(pom), "dependencies").getFirst(), "dependency")) {
+    List<Element> dependencies =
+        children(project(pom), "dependencies").stream()
+            .flatMap(list -> children(list, "dependency").stream())
+            .toList();
+    for (Element dependency : dependencies) {
       boolean comes =
           !text(dependency, "optional").equals("true")
               && !Set.of("test", "provided").contains(text(dependency, "scope"));

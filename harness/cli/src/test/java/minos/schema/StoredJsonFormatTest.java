@@ -129,6 +129,7 @@ class StoredJsonFormatTest {
     return Stream.of(
             "harness/check",
             "harness/core",
+            "harness/disk",
             "harness/worlds",
             "harness/store",
             "harness/cli",

@@ -3,9 +3,11 @@ package minos.disk;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
-import minos.node.TestCluster;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -170,8 +171,13 @@ class VolatileDiskTest extends DiskContract {
             Thread thread = threads.poll();
             if (thread != null) {
               thread.start();
-              TestCluster.eventually(
-                  "the thread stops", () -> thread.getState() != Thread.State.RUNNABLE);
+              assertTimeoutPreemptively(
+                  Duration.ofMinutes(1),
+                  () -> {
+                    while (thread.getState() == Thread.State.RUNNABLE) {
+                      Thread.sleep(1);
+                    }
+                  });
             }
             super.write(position, bytes);
           }

@@ -23,7 +23,7 @@ class ClassPathTest {
 
   @Test
   void has_the_modules_of_the_harness_and_no_other_library() {
-    assertEquals(Set.of("check", "core", "worlds", "store", "harness"), libraries());
+    assertEquals(Set.of("check", "core", "disk", "worlds", "store", "harness"), libraries());
   }
 
   private static Set<String> libraries() {

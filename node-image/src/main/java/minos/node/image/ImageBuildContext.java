@@ -1,24 +1,30 @@
 package minos.node.image;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import minos.disk.Disk;
 import minos.node.NodeMain;
 
 /**
@@ -42,12 +48,12 @@ public final class ImageBuildContext {
     Files.createDirectories(folder);
     String dockerfile = new String(dockerfile(), StandardCharsets.UTF_8);
     Files.writeString(folder.resolve("Dockerfile"), runtime.adaptDockerfile(dockerfile));
-    Optional<byte[]> jarBytes = prebuiltJar();
+    Optional<byte[]> jarBytes = embeddedJar();
     if (jarBytes.isPresent()) {
       Files.write(folder.resolve(JAR), jarBytes.get());
     } else {
       try (OutputStream out = Files.newOutputStream(folder.resolve(JAR))) {
-        writeJar(codeLocation(), out);
+        writeJar(out);
       }
     }
     Path runtimeFolder = folder.resolve("runtime");
@@ -62,14 +68,15 @@ public final class ImageBuildContext {
     digest.update(
         (ImageJavaRuntime.MODULES + System.getProperty("java.vm.version"))
             .getBytes(StandardCharsets.UTF_8));
-    Optional<byte[]> jarBytes = prebuiltJar();
-    Path codePath = codeLocation();
+    Optional<byte[]> jarBytes = embeddedJar();
     if (jarBytes.isPresent()) {
       digest.update(jarBytes.get());
     } else {
-      for (Path file : filesBelow(codePath)) {
-        digest.update(codePath.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
-        digest.update(Files.readAllBytes(file));
+      for (Path codePath : codeLocations()) {
+        for (Path file : filesBelow(codePath)) {
+          digest.update(codePath.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+          digest.update(Files.readAllBytes(file));
+        }
       }
     }
     return HexFormat.of().formatHex(digest.digest());
@@ -85,43 +92,54 @@ public final class ImageBuildContext {
     }
   }
 
-  /**
-   * Returns the server's jar: the copy embedded in the full Minos jar, or else the jar that
-   * contains this class. Empty if this class was loaded from a folder.
-   */
-  private static Optional<byte[]> prebuiltJar() throws IOException {
+  /** Returns the copy of the server's jar that the single jar of Minos contains. */
+  private static Optional<byte[]> embeddedJar() throws IOException {
     try (InputStream in = ImageBuildContext.class.getResourceAsStream("/minos/node/" + JAR)) {
-      if (in != null) {
-        return Optional.of(in.readAllBytes());
+      return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+    }
+  }
+
+  /** The jars or folders with the classes that a server needs. */
+  private static Set<Path> codeLocations() throws IOException {
+    Set<Path> locations = new LinkedHashSet<>();
+    for (Class<?> type : List.of(NodeMain.class, Disk.class)) {
+      try {
+        locations.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
+      } catch (URISyntaxException e) {
+        throw new IOException("cannot find the node's own classes: " + e.getMessage(), e);
       }
     }
-    Path codePath = codeLocation();
-    return Files.isRegularFile(codePath)
-        ? Optional.of(Files.readAllBytes(codePath))
-        : Optional.empty();
+    return locations;
   }
 
-  private static Path codeLocation() throws IOException {
-    try {
-      return Path.of(
-          ImageBuildContext.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IOException("cannot find the node's own classes: " + e.getMessage(), e);
-    }
-  }
-
-  private static void writeJar(Path codePath, OutputStream out) throws IOException {
+  private static void writeJar(OutputStream out) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, NodeMain.class.getName());
-    try (JarOutputStream jar = new JarOutputStream(out, manifest)) {
-      for (Path file : filesBelow(codePath)) {
-        String name = codePath.relativize(file).toString().replace('\\', '/');
-        if (!name.equals("META-INF/MANIFEST.MF")) {
-          jar.putNextEntry(new JarEntry(name));
-          Files.copy(file, jar);
-          jar.closeEntry();
+    String version = NodeMain.class.getPackage().getImplementationVersion();
+    if (version != null) {
+      manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, version);
+    }
+    try (JarOutputStream jar = new JarOutputStream(new BufferedOutputStream(out), manifest)) {
+      for (Path codePath : codeLocations()) {
+        if (Files.isDirectory(codePath)) {
+          addFiles(codePath, jar);
+        } else {
+          try (FileSystem content = FileSystems.newFileSystem(codePath)) {
+            addFiles(content.getPath("/"), jar);
+          }
         }
+      }
+    }
+  }
+
+  private static void addFiles(Path root, JarOutputStream jar) throws IOException {
+    for (Path file : filesBelow(root)) {
+      String name = root.relativize(file).toString().replace('\\', '/');
+      if (!name.equals("META-INF/MANIFEST.MF")) {
+        jar.putNextEntry(new JarEntry(name));
+        Files.copy(file, jar);
+        jar.closeEntry();
       }
     }
   }

@@ -2,6 +2,7 @@ package minos.node.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -64,6 +66,16 @@ class ImageBuildContextTest {
     Files.writeString(wrapper, "#!/bin/sh\nPATH=/nowhere exec " + jlink + " \"$@\"\n");
     Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
     return home;
+  }
+
+  @Test
+  void has_one_jar_with_the_server_and_its_disk() throws IOException {
+    ImageBuildContext.write(folder, new ImageJavaRuntime.FromImage("some-jdk:21"));
+
+    try (JarFile jar = new JarFile(folder.resolve("minos-node.jar").toFile())) {
+      assertNotNull(jar.getEntry("minos/node/NodeMain.class"));
+      assertNotNull(jar.getEntry("minos/disk/Disk.class"));
+    }
   }
 
   @Test

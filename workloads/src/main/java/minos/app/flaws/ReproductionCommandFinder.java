@@ -23,7 +23,8 @@ final class ReproductionCommandFinder {
       return MinosCommandName.get() + " run --in sim --flaw " + flaw + " --time 60s --runs 20";
     }
     return needsScenarioTest(flaw)
-        ? "mvn -pl node-image test -Dtest=FlawScenarioTest"
+        ? "mvn -pl node-image -am test -Dtest=FlawScenarioTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false"
         : MinosCommandName.get() + " hunt --flaw " + flaw;
   }
 

@@ -87,7 +87,8 @@ class FlawsCommandTest {
     assertEquals(0, code);
     String text = out.toString();
     assertTrue(text.contains("see it      ./minos hunt --flaw EL04"), text);
-    assertTrue(text.contains("see it      mvn -pl node-image test -Dtest=FlawScenarioTest"), text);
+    assertTrue(
+        text.contains("see it      mvn -pl node-image -am test -Dtest=FlawScenarioTest"), text);
     assertTrue(!text.contains("./minos run"), text);
   }
 
