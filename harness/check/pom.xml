@@ -30,6 +30,27 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>minos/check/hard/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The generators for minos bench. The tests of this module need them, so they cannot be in a later one. -->
+            <id>hard</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>hard</classifier>
+              <includes>
+                <include>minos/check/hard/**</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The tests of the harness use its random histories. -->
             <goals>
               <goal>test-jar</goal>

@@ -33,6 +33,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>minos</groupId>
+      <artifactId>minos-check</artifactId>
+      <version>${project.version}</version>
+      <classifier>hard</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -249,6 +249,16 @@ class ArchitectureTest {
           .resideInAPackage("minos.app..");
 
   @ArchTest
+  static final ArchRule only_benchmarks_generate_hard_histories =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("minos.check.hard", "minos.app.bench..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("minos.check.hard")
+          .because("the jar of minos-check lacks that package");
+
+  @ArchTest
   void the_protocol_is_pure_and_alone(JavaClasses code) {
     only("raft").mayImport("bytes").check(code);
     only("bytes").mayImport().check(code);

@@ -31,6 +31,10 @@ final class LocalArtifacts {
         "harness/cli/target/minos-harness-%s.jar");
     install(repository, "minos-node", "node-image/pom.xml", "node-image/target/minos-node-%s.jar");
     install(repository, "minos-workloads", "workloads/pom.xml", "workloads/target/minos.jar");
+    String hard = "minos-check-" + version() + "-hard.jar";
+    Files.copy(
+        HOME.resolve("harness/check/target/" + hard),
+        repository.resolve("minos/minos-check/" + version() + "/" + hard));
   }
 
   private static void install(Path repository, String artifact, String pom, String jar)
