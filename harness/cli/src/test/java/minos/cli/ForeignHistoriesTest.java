@@ -2,6 +2,7 @@ package minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,8 @@ import minos.library.Histories;
 import minos.library.HistoryCheck;
 import minos.library.LinearizabilityCheck;
 import minos.library.TimedCall;
+import minos.local.LocalProgram;
 import minos.model.Model;
-import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -43,11 +44,13 @@ class ForeignHistoriesTest {
   }
 
   private static String check(int exitCode, Path input, String... options) {
-    EmbeddedCommandLine.Result result =
-        EmbeddedCommandLine.execute(
-            Stream.concat(Stream.of("check", input.toString()), Stream.of(options)).toList());
-    assertEquals(exitCode, result.exitCode(), result::text);
-    return result.text().replaceAll("\\s+", " ");
+    TestCommandLine.Result result =
+        TestCommandLine.withoutDocker()
+            .run(
+                Stream.concat(Stream.of("check", input.toString()), Stream.of(options))
+                    .toArray(String[]::new));
+    assertEquals(exitCode, result.code(), result::toString);
+    return (result.out() + result.err()).replaceAll("\\s+", " ");
   }
 
   @ParameterizedTest
@@ -133,16 +136,12 @@ class ForeignHistoriesTest {
   @Tag("long")
   @Tag("nightly")
   void runs_the_example_in_Go() throws Exception {
+    assumeTrue(LocalProgram.find("go").isPresent(), "there is no go on the PATH");
     String program = folder.resolve("bank").toString();
     Path history = folder.resolve("history.json");
     assertEquals(
         0,
-        new ProcessBuilder(
-                InstalledInterpreter.needed("go"),
-                "build",
-                "-o",
-                program,
-                "../docs/programs/go/main.go")
+        new ProcessBuilder("go", "build", "-o", program, "../../docs/programs/go/main.go")
             .start()
             .waitFor());
     assertEquals(0, new ProcessBuilder(program).redirectOutput(history.toFile()).start().waitFor());

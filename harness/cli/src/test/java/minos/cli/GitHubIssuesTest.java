@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The script that keeps issues on GitHub")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class GitHubIssuesTest {
-  private static final Path SCRIPT = Path.of("../docs/ci/github-issues.sh").toAbsolutePath();
+  private static final Path SCRIPT = Path.of("../../docs/ci/github-issues.sh").toAbsolutePath();
   private static final String GH =
 """
 #!/bin/sh

@@ -34,7 +34,7 @@ class ReleaseTest {
   void make_a_repository() throws Exception {
     assumeTrue(Files.exists(Path.of("/usr/bin/git")), "no git");
     Files.createDirectories(home.resolve(".ci"));
-    Files.copy(Path.of("../.ci/release"), home.resolve(".ci/release"));
+    Files.copy(Path.of("../../.ci/release"), home.resolve(".ci/release"));
     write("pom.xml", "<project>\n  <version>1.2.3</version>\n</project>\n");
     write("CHANGELOG.md", "# Changelog\n\n## 1.2.3 - 2026-12-31\n\n- new\n\n## 1.2.2\n");
     write("bin/mvn", "#!/bin/sh\nprintf '" + BUILT.replace("\n", "\\n") + "'\nexit 7\n");

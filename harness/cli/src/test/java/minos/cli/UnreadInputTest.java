@@ -23,10 +23,12 @@ class UnreadInputTest {
   }
 
   private static void assertChecked(int exitCode, Path input, String... options) {
-    EmbeddedCommandLine.Result result =
-        EmbeddedCommandLine.execute(
-            Stream.concat(Stream.of("check", input.toString()), Stream.of(options)).toList());
-    assertEquals(exitCode, result.exitCode(), result::text);
+    TestCommandLine.Result result =
+        TestCommandLine.withoutDocker()
+            .run(
+                Stream.concat(Stream.of("check", input.toString()), Stream.of(options))
+                    .toArray(String[]::new));
+    assertEquals(exitCode, result.code(), result::toString);
   }
 
   @Test

@@ -1,8 +1,6 @@
 package minos.report.run;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,17 +11,13 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
-import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Certificate;
 import minos.check.proof.Step;
-import minos.cluster.Deployment;
-import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.StoredFaults;
-import minos.fault.schedule.FaultTiming;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
@@ -35,42 +29,20 @@ import minos.outcome.stack.Signature;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
-import minos.results.SoftwareVersions;
-import minos.run.ClientPlan;
+import minos.results.SampleRun;
 import minos.run.Coverage;
-import minos.run.FaultSelection;
 import minos.run.Test;
 import org.jspecify.annotations.Nullable;
 
 /** Reports of invented runs, for tests. */
 public final class SampleReports {
-  public static final Test TEST = test(10);
-  public static final RunInfo INFO = info(TEST);
+  public static final Test TEST = SampleRun.TEST;
+  public static final RunInfo INFO = SampleRun.INFO;
 
   private static final long MILLI = 1_000_000;
 
   private final List<Op> ops = new ArrayList<>();
   private long key = 3;
-
-  private static Test test(int concurrency) {
-    return new Test(
-        new Deployment("raft-kv", World.SIM, 5, List.of(), ""),
-        new ClientPlan("register", concurrency, 100, 5),
-        new FaultSelection(List.of("partition", "kill"), Optional.empty(), FaultTiming.DEFAULT),
-        Duration.ofSeconds(30),
-        8123);
-  }
-
-  private static RunInfo info(Test test) {
-    return new RunInfo(
-        test,
-        false,
-        Limits.DEFAULT,
-        Instant.parse("2026-11-21T07:00:00Z"),
-        new SoftwareVersions("1", "25", "Linux"),
-        Map.of("image", "sha256:12"),
-        Optional.empty());
-  }
 
   /** A stale read: 4 was acknowledged to process 2 before process 6 began to read 3. */
   public static RunReport staleRead() {
@@ -113,7 +85,11 @@ public final class SampleReports {
             List.of(counterexample.sentence()),
             List.of(),
             Optional.of(counterexample));
-    return report(info(test(Math.max(10, reader + 1))), history, verdict, List.of(partition()));
+    return report(
+        SampleRun.info(SampleRun.test(Math.max(10, reader + 1))),
+        history,
+        verdict,
+        List.of(partition()));
   }
 
   /** A store that answered for the last time at 12.004 s, before its partition began. */

@@ -1,11 +1,9 @@
 package minos.check.knossos;
 
 import java.io.File;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,13 +34,11 @@ public final class FakeKnossos {
         .toList();
   }
 
+  /** In the sources, since other modules get the resources of this one in a jar. */
   private static String folder(String name) {
-    try {
-      return Path.of(
-              Objects.requireNonNull(FakeKnossos.class.getResource("/knossos/" + name)).toURI())
-          .toString();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
+    return Path.of("../core/src/test/resources/knossos", name)
+        .toAbsolutePath()
+        .normalize()
+        .toString();
   }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.run.SampleReports;
 import minos.results.RunFolder;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -54,7 +54,7 @@ class LeadershipReaderTest {
   }
 
   private List<String> events(History history) throws Exception {
-    return LeadershipReader.read(new RunFolder(folder), SampleReports.INFO, history).stream()
+    return LeadershipReader.read(new RunFolder(folder), SampleRun.INFO, history).stream()
         .map(event -> (Traced.Noted) event)
         .map(noted ->
             noted.nanos()

@@ -16,9 +16,9 @@ import minos.cluster.Traced;
 import minos.cluster.World;
 import minos.history.History;
 import minos.history.Op;
-import minos.report.run.SampleReports;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -40,7 +40,7 @@ class NodeLogsTest {
     write("n2", "node.log", "    1.250000  second\n       of two lines\n   9.000000  later\n");
 
     List<NodeLogs.Line> lines =
-        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT)
+        new NodeLogs(new RunFolder(folder), SampleRun.INFO, RIGHT)
             .linesBetween(SECOND / 2, 3 * SECOND);
 
     assertEquals(
@@ -74,7 +74,7 @@ class NodeLogsTest {
         "  1.000000  \u00ff\u00fe<b>\n".getBytes(StandardCharsets.ISO_8859_1));
 
     List<NodeLogs.Line> lines =
-        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT).linesBetween(0, 5 * SECOND);
+        new NodeLogs(new RunFolder(folder), SampleRun.INFO, RIGHT).linesBetween(0, 5 * SECOND);
 
     assertEquals(List.of("n1 \uFFFD\uFFFD<b>"), words(lines));
   }
@@ -91,7 +91,7 @@ class NodeLogsTest {
         """);
 
     List<Traced> events =
-        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT)
+        new NodeLogs(new RunFolder(folder), SampleRun.INFO, RIGHT)
             .events(line -> !line.contains("committed"), event -> true);
 
     assertEquals(1, events.size());
@@ -184,15 +184,15 @@ class NodeLogsTest {
   private static RunInfo inContainers() {
     return new RunInfo(
         new minos.run.Test(
-            SampleReports.TEST.deployment().in(World.DOCKER),
-            SampleReports.TEST.clients(),
-            SampleReports.TEST.faults(),
-            SampleReports.TEST.time(),
-            SampleReports.TEST.seed()),
+            SampleRun.TEST.deployment().in(World.DOCKER),
+            SampleRun.TEST.clients(),
+            SampleRun.TEST.faults(),
+            SampleRun.TEST.time(),
+            SampleRun.TEST.seed()),
         false,
         Limits.DEFAULT,
-        SampleReports.INFO.startTime(),
-        SampleReports.INFO.versions(),
+        SampleRun.INFO.startTime(),
+        SampleRun.INFO.versions(),
         Map.of("began", "2026-11-21T07:00:00Z"),
         Optional.empty());
   }
