@@ -57,25 +57,25 @@
     <documentation.phase>install</documentation.phase>
 
     <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.10.1</asm.version>
-    <clojure.version>1.12.6</clojure.version>
+    <asm.version>9.11.1</asm.version>
+    <clojure.version>1.12.7</clojure.version>
     <!-- 2.51 and 2.52 name an artifact that Maven Central does not have. -->
     <errorprone.version>2.50.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <groovy.version>5.1.3</groovy.version>
-    <grpc.version>1.82.2</grpc.version>
-    <h2.version>2.3.232</h2.version>
+    <grpc.version>1.84.0</grpc.version>
+    <h2.version>2.5.252</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <httpcore.version>5.3.6</httpcore.version>
-    <jna.version>5.18.1</jna.version>
-    <jackson.version>2.22.4</jackson.version>
+    <httpcore.version>5.4.4</httpcore.version>
+    <jna.version>5.19.1</jna.version>
+    <jackson.version>2.23.0</jackson.version>
     <!-- 3.30.17 names a parent that Maven Central does not have. -->
     <jline.version>3.30.16</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <!-- 7.9.0 and 8.0.0 name an artifact that Maven Central does not have. -->
     <kubernetes.version>7.8.0</kubernetes.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.8</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
     <okio.version>3.18.2</okio.version>
     <picocli.version>4.7.7</picocli.version>

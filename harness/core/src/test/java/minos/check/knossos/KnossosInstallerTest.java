@@ -31,7 +31,7 @@ class KnossosInstallerTest {
   private static final String VERSION = "0.0.0-stand-in";
 
   private static final String MISSING = "0.0.0-missing";
-  private static final String CLOJURE = "1.12.6";
+  private static final String CLOJURE = "1.12.7";
 
   @TempDir private Path folder = Path.of(".");
 
