@@ -36,7 +36,7 @@
     <!-- The same sources give the same jars; the launcher and the image rely on it. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Tests that need a Docker engine, thousands of sockets, or ten seconds or more run with -Plong or -Palone. -->
+    <!-- Tests that need a Docker engine, thousands of sockets, or five seconds or more run with -Plong or -Palone. -->
     <excludedGroups>docker,load,long,computing,alone</excludedGroups>
     <long.skipped>nightly</long.skipped>
 

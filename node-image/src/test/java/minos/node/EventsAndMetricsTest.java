@@ -27,11 +27,13 @@ import minos.raft.NodeId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The event log and the metrics of real servers report")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class EventsAndMetricsTest {
   private static final NodeId FIRST = new NodeId("n1");
   private static final String LARGE = "v".repeat(10_000);

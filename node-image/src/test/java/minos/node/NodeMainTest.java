@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A server as a process")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class NodeMainTest {
   @TempDir private Path folder;
   private final List<Process> processes = new ArrayList<>();
@@ -72,7 +73,6 @@ class NodeMainTest {
   }
 
   @Test
-  @Tag("long")
   void finds_torn_writes_and_all_that_it_acknowledged_after_kill_9_with_a_torn_disk()
       throws Exception {
     try (TestCluster one = new TestCluster(folder, 1)) {

@@ -26,11 +26,13 @@ import minos.secure.Credentials;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A server with an admin interface")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ServerAdminRequestHandlerTest {
   private final ServerAdminClient admin =
       new ServerAdminClient(Credentials.NONE, Duration.ofSeconds(5));

@@ -24,6 +24,7 @@ import minos.kv.StoredSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisplayName("Data that commit c94b0640 stored is served whole")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class StoredDataTest {
   private static final int KEYS = 40;
   private static final int PUTS = 400;

@@ -21,11 +21,13 @@ import minos.secure.Credentials;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A subscription to committed entries")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class SubscriptionTest {
   @TempDir private Path folder;
 

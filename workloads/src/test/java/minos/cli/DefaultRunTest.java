@@ -12,12 +12,14 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The default run of the reference store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class DefaultRunTest {
   @TempDir private Path results = Path.of(".");
 

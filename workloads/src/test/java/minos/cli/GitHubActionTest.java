@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The action for GitHub")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class GitHubActionTest {
   @Test
   void fails_with_Minos_and_has_a_report_even_then(@TempDir Path folder) throws Exception {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import minos.time.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The script {@code minos}, in a home of its own, before a JDK and a Maven that only say so. */
 @DisplayName("The launcher")
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class LauncherTest {
   private static final String JAR = "workloads/target/minos.jar";
 

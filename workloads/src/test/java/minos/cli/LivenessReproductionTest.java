@@ -9,11 +9,13 @@ import minos.check.Validity;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A failure of liveness that a hunt finds")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class LivenessReproductionTest {
   /** With EL08 nobody is elected, which violates neither the model nor an invariant. */
   private static final String TEST =

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The shipped suite")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class ShippedSuitesTest {
   @ParameterizedTest(name = "{0} has at least {1} cases")
   @CsvSource({
@@ -69,7 +70,6 @@ class ShippedSuitesTest {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"store-gate", "store-night", "smoke", "nightly", "faults"})
-  @Tag("long")
   void runs_on_a_store_of_the_user_without_planted_bugs_and_names_what_it_left_out(String suite) {
     Listed listed = list(suite, "--system", "exec", "--program", "../docs/programs/store.yaml");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Shrinking a simulated run")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-@Tag("long")
+@Tag("computing")
 class ShrinkKeepsFindingTest {
   @TempDir private Path folder = Path.of(".");
 

@@ -11,11 +11,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A flaw of which clients saw nothing")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class ShrinkUnseenFlawTest {
   private static final String RULE = "A majority must confirm the leader before it serves reads";
 

@@ -20,12 +20,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As docs/reference/results.md promises, whatever c94b0640 stored opens in every later build. */
 @DisplayName("Results that commit c94b0640 stored")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class StoredResultsTest {
   private static final Path STORED =
       Path.of("..", "harness", "cli", "src", "test", "resources", "stored", "c94b0640.zip");

@@ -19,6 +19,7 @@ import minos.cli.suite.CaseParser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 
 @DisplayName("What docs/ says of suites")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class SuiteDocsTest {
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern COMMAND = Pattern.compile("minos ((?:suite|merge)(?: [^'\\n`]*)?)");

@@ -16,6 +16,7 @@ import minos.node.config.ServerOptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class CompatibilityTest {
   }
 
   @Test
+  @Tag("computing")
   void released_files_and_fields() throws IOException {
     Set<String> lines = new TreeSet<>(WrittenFiles.in(folder));
     // A suite knows its commit only in a repository, and the sources may be in none.

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the programs and files in {@code src/test/released}. */
 @DisplayName("Code written for an earlier version")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ReleasedCodeTest {
   @TempDir private static Path classes = Path.of(".");
   private static ReleasedCode code = new ReleasedCode(classes);
@@ -56,7 +57,6 @@ class ReleasedCodeTest {
   }
 
   @Test
-  @Tag("long")
   void is_listed_as_a_system_under_test() throws Exception {
     ReleasedCode.Result list = code.minos(folder, "list");
 

@@ -26,11 +26,13 @@ import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 @DisplayName("A linearizability test in a user's suite")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class LinearizabilityTestTest {
   private static final String SCENARIO = "target/scenario.json";
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("In the simulation the reference")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("computing")
 class FaultsInSimulationTest {
   private static FaultyRun run(String fault, List<String> flaws, long seed) throws Exception {
     return FaultyRun.of(World.SIM, new VirtualTime(), fault, Duration.ofSeconds(20), flaws, seed);
@@ -71,7 +72,6 @@ class FaultsInSimulationTest {
     "wipe-restart-one, 'n\\d: RUNNING, \\d+ files wiped'",
     "cpu-throttle-leader, n\\d: each message takes \\d+ us of CPU time"
   })
-  @Tag("computing")
   void bears_a_fault_that_shows_itself_and_is_healed(String fault, String evidence)
       throws Exception {
     FaultyRun run = run(fault, List.of(), 3);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A hunt on the reference")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class HuntTest {
   private static final Duration PLENTY = Duration.ofMinutes(5);
   private static final List<TrialConditions> GROUNDS =
@@ -79,7 +80,6 @@ class HuntTest {
 
   /** Only drawn runs have membership changes, wiped disks and the like. */
   @Test
-  @Tag("computing")
   void raises_no_alarm_in_drawn_runs_without_a_flaw() throws Exception {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
@@ -93,7 +93,6 @@ class HuntTest {
   }
 
   @Test
-  @Tag("computing")
   void sees_the_same_trials_however_many_flaws_are_hunted_at_once() throws Exception {
     List<String> flaws = List.of("CL01", "RD01");
     List<FlawResult> alone = hunt(flaws, 1, PLENTY).run(1, row -> {});
@@ -113,7 +112,6 @@ class HuntTest {
   }
 
   @Test
-  @Tag("computing")
   void says_which_judge_was_the_first_to_see_what() throws Exception {
     FlawResult flawed =
         swarm("ST01", EnumSet.allOf(BugDetector.class)).run(1, row -> {}).getFirst();
@@ -156,7 +154,6 @@ class HuntTest {
 
   /** Who asks the next server after 0.2 s never hears from a leader that gives up after 0.6 s. */
   @Test
-  @Tag("computing")
   @Tag("nightly")
   void has_clients_that_wait_until_a_leader_gives_up_its_office() throws Exception {
     FlawResult flawed = swarm("CL07", EnumSet.of(BugDetector.HISTORY)).run(1, row -> {}).getFirst();

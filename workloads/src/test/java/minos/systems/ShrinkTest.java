@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A run of the reference that fails")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class ShrinkTest {
   private static final RaftKv SYSTEM = new RaftKv();
 
@@ -58,7 +59,6 @@ class ShrinkTest {
 
   @ParameterizedTest
   @CsvSource({"RD01, 4", "SM01, 1", "RP01, 4"})
-  @Tag("computing")
   void shrinks_to_a_handful_of_operations_and_faults(String flaw, long seed) throws Exception {
     minos.run.Test test = test(flaw, seed);
     SimulatedRun run = run(test);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A store of the user in the simulation")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class SimulatedStoreTest {
   @TempDir private Path results = Path.of(".");
   private int starts;
@@ -92,7 +93,6 @@ class SimulatedStoreTest {
   }
 
   @Test
-  @Tag("long")
   void loses_a_write_that_it_answers_before_the_fsync_and_can_be_replayed_and_traced() {
     SimSystem<Single> hasty =
         host ->

@@ -13,6 +13,7 @@ import minos.local.LocalProgram;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** With a stand-in for {@code gh}, which only records its calls. */
 @DisplayName("The script that keeps issues on GitHub")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class GitHubIssuesTest {
   private static final Path SCRIPT = Path.of("../../docs/ci/github-issues.sh").toAbsolutePath();
   private static final String GH =

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A workload of programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ProgramWorkloadTest {
   private static final Path LEDGER = Path.of("..", "..", "docs", "programs", "ledger.yaml");
   private static final Workload.Options OPTIONS = new Workload.Options(2, 2, 1);

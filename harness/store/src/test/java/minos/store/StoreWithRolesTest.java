@@ -28,11 +28,13 @@ import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A running store with roles")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class StoreWithRolesTest {
   /** Each part leaves a line in one file. */
   private static final String STORE =

@@ -27,6 +27,7 @@ import minos.raft.TermAndVote;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A log that was damaged")
@@ -41,6 +42,7 @@ class DamagedLogTest {
   private final List<String> notices = new ArrayList<>();
 
   @Test
+  @Tag("computing")
   void by_one_changed_bit_is_never_taken_for_a_shorter_one() throws IOException {
     int damaged = 0;
     for (String name : ended().names()) {
@@ -56,6 +58,7 @@ class DamagedLogTest {
   }
 
   @Test
+  @Tag("computing")
   void by_a_cut_is_never_taken_for_a_shorter_one() throws IOException {
     for (String name : ended().names()) {
       long size = ended().open(name).size();

@@ -50,6 +50,7 @@ class RandomClusterTest {
 
   @Tag("random")
   @Test
+  @Tag("computing")
   void keeps_every_property_of_raft() {
     RunStatistics all = RunStatistics.NONE;
 
@@ -90,11 +91,13 @@ class RandomClusterTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Tag("computing")
   void converges_also_without_client_requests(long seed) {
     assertEquals(Optional.empty(), run(seed).stallInSilence());
   }
 
   @Test
+  @Tag("computing")
   void brings_a_lagging_server_up_to_date_by_a_snapshot() {
     long installed = 0;
 

@@ -14,6 +14,7 @@ import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("minos maelstrom test")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class MaelstromTestCommandTest {
   @TempDir private Path folder = Path.of(".");
 

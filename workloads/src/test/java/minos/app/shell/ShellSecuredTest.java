@@ -20,11 +20,13 @@ import minos.raft.RaftRules;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("minos shell, at servers that want to see who it is")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ShellSecuredTest {
   private static final String COMMANDS = "put x 1\nget x\nstatus\nlog 1\nwatch 1 1\nmembers\n";
 

@@ -45,6 +45,7 @@ import minos.suite.SuiteCase;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class NothingIsDroppedTest {
 
   @ParameterizedTest(name = "{index}: {0}")
   @MethodSource("samples")
+  @Tag("computing")
   void changes_the_plan_or_is_refused(String kind, JsonNode sample) throws Exception {
     JsonNode input = kind.equals("scenario") ? scenarioOf(sample) : sample;
     String plan = DeepText.of(plan(kind, input));

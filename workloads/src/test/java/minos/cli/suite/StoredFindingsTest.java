@@ -12,11 +12,13 @@ import minos.cli.ci.CiReportFolder;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A folder of findings and a quarantine line that 0.5.0 wrote")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class StoredFindingsTest {
   private static final Path STORED = Path.of("src/test/released/eccba88b/nights");
   private static final String LINE =

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A program of the course CS3700")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT) // mostly waits
+@Tag("long")
 class Cs3700Test {
   private static final Cs3700 SYSTEM = new Cs3700();
 
@@ -67,7 +68,6 @@ class Cs3700Test {
   }
 
   @Test
-  @Tag("long")
   void that_forgets_when_it_is_killed_is_found_wrong() throws Exception {
     Seen seen = run("first", "kill-leader");
 
@@ -93,7 +93,6 @@ class Cs3700Test {
     "garbage, n1 sent something that is not a JSON object: Segmentation fault",
     "stranger, 'n1 sent a message to unknown node ABCD: {'",
   })
-  @Tag("long")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String behaviour, String says)
       throws Exception {
     RunResult result = run(behaviour, "none").result();
@@ -111,7 +110,6 @@ class Cs3700Test {
   }
 
   /** Waits for the whole limit, which is longer on an overloaded machine. */
-  @Tag("long")
   @Test
   void that_never_says_hello_is_given_up() {
     ClusterFailed failed =

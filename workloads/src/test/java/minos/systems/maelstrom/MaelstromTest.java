@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A program for Maelstrom")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class MaelstromTest {
   private static final Path PROGRAMS = Path.of("src", "test", "programs", "maelstrom");
   private static final String INIT_OK =
@@ -51,7 +52,6 @@ class MaelstromTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  @Tag("long")
   void that_broadcasts_is_found_right_though_the_network_loses_and_cuts(long seed)
       throws Exception {
     ProgramRun run =
@@ -82,7 +82,6 @@ class MaelstromTest {
 
   @ParameterizedTest(name = "{0} nodes: {1}")
   @CsvSource({"1, VALID", "3, INVALID"})
-  @Tag("long")
   void that_keeps_its_values_to_itself_is_right_only_alone(int nodes, Validity expected)
       throws Exception {
     ProgramRun run = ProgramRun.of("lin-kv", compiled("LinKv"), nodes, "none", 1);
@@ -107,7 +106,6 @@ class MaelstromTest {
     "kafka, 1, VALID",
     "kafka, 3, INVALID",
   })
-  @Tag("long")
   void that_tells_others_nothing_is_right_only_alone(String workload, int nodes, Validity expected)
       throws Exception {
     ProgramRun run = ProgramRun.of(workload, python("alone.py", workload), nodes, "none", 1);
@@ -144,7 +142,6 @@ class MaelstromTest {
             + " # n0 answered a client without 'in_reply_to'",
         "exit 3                        # n0 exited with code 3",
       })
-  @Tag("long")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String deed, String says) throws Exception {
     RunResult result = ProgramRun.ofSilent("echo", script(deed), Duration.ofSeconds(1)).result();
 
@@ -156,7 +153,6 @@ class MaelstromTest {
   }
 
   /** It has to go on for 3 s, which a busy machine may interrupt. */
-  @Tag("long")
   @Test
   @Tag("nightly")
   @Tag("alone")

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A correct bank that is running already, and has customers")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class AttachedBankTest {
   private static final Map<String, Long> CUSTOMERS = Map.of("0", 100L, "1", 100L, "2", 100L);
   private static final Pattern RANGE = Pattern.compile("keys of this run are \\d{16} to \\d{16}");

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A store that is running already")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class AttachedStoreTest {
   private final Map<String, String> data =
       new ConcurrentHashMap<>(Map.of("/0", "of somebody else"));

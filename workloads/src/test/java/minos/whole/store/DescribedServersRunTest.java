@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @DisplayName("A described store of plain processes")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class DescribedServersRunTest {
   private static final Path PROGRAMS = Path.of("..", "docs", "programs");
   private static final String STORE = PROGRAMS.resolve("store.yaml").toString();

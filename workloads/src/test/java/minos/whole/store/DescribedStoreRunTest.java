@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A run of a described store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class DescribedStoreRunTest {
   /** A correct register in files that all nodes share. */
   private static final String REGISTERS =
@@ -241,7 +242,6 @@ class DescribedStoreRunTest {
     "at-most-once, false, 1",
     "exactly-once, false, 1"
   })
-  @Tag("long")
   void checks_a_queue_for_what_it_promises(String promise, boolean loses, int exitCode)
       throws IOException {
     EmbeddedCommandLine.Result run = runQueue(promise, loses);

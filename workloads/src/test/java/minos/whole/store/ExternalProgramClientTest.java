@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A client program")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class ExternalProgramClientTest {
   /** One request at a time on a file that all clients lock; TAKE is replaced. */
   private static final String QUEUE =
@@ -101,7 +102,6 @@ class ExternalProgramClientTest {
         "print('{\"id\":1,\"type\":\"fail\"}\\n' * 2) | answered request 1 twice",
         "sys.exit('no driver') | exited with code 1 before its first answer: no driver",
       })
-  @Tag("long")
   void ends_the_run_by_a_mistake_of_its_own(String mistake, String lastErrorLine) throws Exception {
     String program = "import sys\nsys.stdin.readline()\n" + mistake + "\nsys.stdin.read()\n";
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An answer that is large, or cannot be interpreted")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class LargeAnswerTest {
   private static final int LARGE = 2_000_000;
   private static final int TOO_LARGE = (64 << 20) + 1;

@@ -20,11 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("What a store has really answered")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class RawAnswersTest {
   private static final String TOKEN = "opensesame42";
   private static final String WRITE =

@@ -27,11 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RandomHistories
 @DisplayName("The checks that count, on random histories")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class AggregateChecksAgainstDefinitionTest {
   private static final int HISTORIES = RandomHistories.Count.of(5_000);
   private static final long SEED = Long.getLong("seed", 0);

@@ -24,6 +24,7 @@ import minos.history.write.JsonLines;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RandomHistories
 @DisplayName("Every model's algorithm, the search, their witnesses and certificates, brute force")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("computing")
 class EveryModelTest {
   private static final int HISTORIES = RandomHistories.Count.of(50_000);
   private static final int SEED = Integer.getInteger("seed", 0);

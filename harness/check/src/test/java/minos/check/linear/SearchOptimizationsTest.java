@@ -23,12 +23,14 @@ import minos.model.Model;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @RandomHistories
 @DisplayName("The search without each of its reductions, beside brute force")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("computing")
 class SearchOptimizationsTest {
   private static final int HISTORIES = RandomHistories.Count.of(20_000) / 20;
   private static final int SEED = Integer.getInteger("seed", 0);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class LinearizabilityMonitorTest {
   /** Elements that are added again while their first addition is forgotten. */
   @ParameterizedTest
   @CsvSource({"REGISTER, 0", "COUNTER, 0", "LIST, 0", "GROWING_SET, 0", "GROWING_SET, 20"})
+  @Tag("computing")
   void lets_go_of_what_was_judged(HistoryShape.Kind kind, int values) {
     HistoryShape shape =
         HistoryShape.of(kind, 20_000, 5)
@@ -62,6 +64,7 @@ class LinearizabilityMonitorTest {
   /** Concurrent appends have far too many orders for a search. */
   @ParameterizedTest(name = "{0}, a wrong result: {1}")
   @CsvSource({"GROWING_TEXT, false", "TEXT, false", "GROWING_TEXT, true", "TEXT, true"})
+  @Tag("computing")
   void decides_texts_that_grow_by_appends_at_the_end(HistoryShape.Kind kind, boolean isWrong) {
     HistoryShape shape = HistoryShape.of(kind, 1_000, 10).withCrashRate(0.01);
     LinearizabilityMonitor ofShape =
@@ -73,6 +76,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
+  @Tag("computing")
   void lets_go_of_reads_of_what_does_not_grow_any_more() {
     LinearizabilityMonitor sets =
         LinearizabilityMonitor.ofRun(new Linearizability(new GrowOnlySet()));
@@ -88,6 +92,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
+  @Tag("computing")
   void finds_the_lie_in_a_long_history_when_it_is_told() {
     HistoryShape shape =
         HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5)

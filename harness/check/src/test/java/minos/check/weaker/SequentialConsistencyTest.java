@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,6 +122,7 @@ class SequentialConsistencyTest {
   }
 
   @Test
+  @Tag("computing")
   void sequential_agrees_with_brute_force_over_all_orders() {
     agrees(new Register(), "read", "write");
     agrees(new CasRegister(), "read", "write", "cas");
@@ -191,6 +193,7 @@ class SequentialConsistencyTest {
 
   @ParameterizedTest(name = "{0} values")
   @ValueSource(ints = {5, Integer.MAX_VALUE})
+  @Tag("computing")
   void is_decided_for_a_long_history_of_a_store_whose_replicas_lag(int values) {
     History history = LaggingReplicas.history(new SplittableRandom(1), 3_000, values);
     AtomicLong looks = new AtomicLong();

@@ -31,7 +31,7 @@ class HistoryLimitsTest {
         "{:process \"|a word or text of more than 50 MB, the limit",
         "process,type,f;\"|a cell of more than 50 MB, the limit",
       })
-  @Tag("long")
+  @Tag("computing")
   void is_refused_with_the_limit(String begin, String message) {
     InputStream in =
         new SequenceInputStream(
@@ -73,7 +73,7 @@ class HistoryLimitsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("computing")
   void is_refused_although_escapes_divide_its_string() {
     String text = "{:process \"" + ("x".repeat(1 << 20) + "\\n").repeat(51);
     InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));

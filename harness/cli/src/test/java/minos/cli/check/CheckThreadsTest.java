@@ -19,12 +19,14 @@ import minos.history.write.JsonLines;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("minos check on any number of threads")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class CheckThreadsTest {
   private static final int OPERATIONS = 2_000;
   private static final int KEYS = 7;

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +128,7 @@ class InferredVerdictTest {
   /** With -Dhistories=N: more histories. */
   @ParameterizedTest(name = "{0}")
   @MethodSource("kinds")
+  @Tag("long")
   void does_not_pass_a_random_history_with_a_foreign_result(String kind) throws Exception {
     int corrupted = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
@@ -138,6 +140,7 @@ class InferredVerdictTest {
 
   /** With -Dresults=N: more results of each example. */
   @Test
+  @Tag("long")
   void does_not_pass_an_example_with_a_foreign_result() throws Exception {
     List<Executable> examples = new ArrayList<>();
     AtomicInteger corrupted = new AtomicInteger();

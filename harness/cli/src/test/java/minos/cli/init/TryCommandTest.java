@@ -21,12 +21,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @DisplayName("minos try")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class TryCommandTest {
   private static final Path PROGRAMS = Path.of("../..", "docs", "programs").toAbsolutePath();
 

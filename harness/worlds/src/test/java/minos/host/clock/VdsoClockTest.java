@@ -21,11 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @DisplayName("A clock that is shifted through the vDSO")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class VdsoClockTest {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final double TOLERANCE_SECONDS = 30;

@@ -16,6 +16,7 @@ import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The guard of a host")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class GuardTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final String HEAL = "printf '%s\\n' \"$LOGIN_VARIABLE\" >>healed";

@@ -23,6 +23,7 @@ import minos.cluster.PowerLossRule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @DisplayName("A power loss of a plain process")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class UnsyncedDataTest {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

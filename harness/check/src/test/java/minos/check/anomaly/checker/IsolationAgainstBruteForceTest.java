@@ -19,6 +19,7 @@ import minos.model.NilReads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RandomHistories
 @DisplayName("Of random transactions, brute force over all executions")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class IsolationAgainstBruteForceTest {
   /** For all levels together. */
   private static final int HISTORIES = RandomHistories.Count.of(100_000);

@@ -17,11 +17,13 @@ import minos.check.anomaly.Isolation;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Thousands of transactions on replicas that lag behind")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class StaleReadsTest {
   private static final int TRANSACTIONS = 20_000;
   private static final int LAG = 5;
