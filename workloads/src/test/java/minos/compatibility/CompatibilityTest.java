@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CompatibilityTest {
   /** Labels of processes that Minos starts, not settings. */
-  private static final Set<String> INTERNAL = Set.of("MINOS_OWNER", "MINOS_PROGRAMS");
+  private static final Set<String> INTERNAL =
+      Set.of("MINOS_OWNER", "MINOS_PATH", "MINOS_PROGRAMS", "MINOS_WATCHED");
 
   @TempDir private Path folder = Path.of(".");
 

@@ -30,7 +30,7 @@ import picocli.CommandLine;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
 class TryCommandTest {
-  private static final Path PROGRAMS = Path.of("../..", "docs", "programs").toAbsolutePath();
+  private static final Path PROGRAMS = Path.of("..", "docs", "programs").toAbsolutePath();
 
   @TempDir private Path folder = Path.of(".");
 
