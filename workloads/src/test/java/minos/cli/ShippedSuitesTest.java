@@ -69,7 +69,7 @@ class ShippedSuitesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"store-gate", "store-night", "smoke", "nightly", "faults"})
+  @ValueSource(strings = {"store-gate", "store-night", "smoke"})
   void runs_on_a_store_of_the_user_without_planted_bugs_and_names_what_it_left_out(String suite) {
     Listed listed = list(suite, "--system", "exec", "--program", "../docs/programs/store.yaml");
 
@@ -81,6 +81,13 @@ class ShippedSuitesTest {
       assertFalse(command.contains("--flaw") || command.contains("queue"), command);
     }
     assertTrue(listed.err().contains("skipped "), listed.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nightly", "faults"})
+  @Tag("nightly")
+  void runs_on_a_store_of_the_user_also_if_it_is_large(String suite) {
+    runs_on_a_store_of_the_user_without_planted_bugs_and_names_what_it_left_out(suite);
   }
 
   @Test

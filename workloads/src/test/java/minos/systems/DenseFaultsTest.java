@@ -29,7 +29,7 @@ class DenseFaultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 5})
+  @ValueSource(ints = 3)
   @Tag("computing")
   void raise_no_false_alarm(int nodes) {
     EmbeddedCommandLine.Result runs =
@@ -39,6 +39,14 @@ class DenseFaultsTest {
                 + nodes);
 
     assertEquals(0, runs.exitCode(), runs.text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = 5)
+  @Tag("computing")
+  @Tag("nightly")
+  void raise_no_false_alarm_with_more_nodes(int nodes) {
+    raise_no_false_alarm(nodes);
   }
 
   @Test

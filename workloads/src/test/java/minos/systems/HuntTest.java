@@ -80,6 +80,7 @@ class HuntTest {
 
   /** Only drawn runs have membership changes, wiped disks and the like. */
   @Test
+  @Tag("nightly")
   void raises_no_alarm_in_drawn_runs_without_a_flaw() throws Exception {
     List<TrialConditions> drawn = List.of(new TrialConditions("counter", TrialConditions.SWARM));
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);

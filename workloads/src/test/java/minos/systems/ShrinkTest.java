@@ -58,7 +58,7 @@ class ShrinkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RD01, 4", "SM01, 1", "RP01, 4"})
+  @CsvSource("SM01, 1")
   void shrinks_to_a_handful_of_operations_and_faults(String flaw, long seed) throws Exception {
     minos.run.Test test = test(flaw, seed);
     SimulatedRun run = run(test);
@@ -86,6 +86,13 @@ class ShrinkTest {
     assertTrue(found.reproducer().test(least), least::toString);
     assertTrue(least.operationCount() <= 10, least::toString);
     assertTrue(least.faults().size() <= 5, least::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RD01, 4", "RP01, 4"})
+  @Tag("nightly")
+  void shrinks_as_far_with_other_flaws(String flaw, long seed) throws Exception {
+    shrinks_to_a_handful_of_operations_and_faults(flaw, seed);
   }
 
   @Test

@@ -76,7 +76,7 @@ class RandomClusterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @ValueSource(longs = {1, 2, 3})
   @Tag("computing")
   void converges_to_one_leader_and_equal_states_when_faults_end(long seed) {
     RandomCluster cluster = run(seed);
@@ -90,10 +90,26 @@ class RandomClusterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @ValueSource(longs = {4, 5, 6, 7, 8})
+  @Tag("computing")
+  @Tag("nightly")
+  void converges_from_more_seeds(long seed) {
+    converges_to_one_leader_and_equal_states_when_faults_end(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
   @Tag("computing")
   void converges_also_without_client_requests(long seed) {
     assertEquals(Optional.empty(), run(seed).stallInSilence());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {4, 5, 6, 7, 8})
+  @Tag("computing")
+  @Tag("nightly")
+  void converges_without_client_requests_from_more_seeds(long seed) {
+    converges_also_without_client_requests(seed);
   }
 
   @Test
