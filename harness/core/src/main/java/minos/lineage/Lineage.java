@@ -2,7 +2,9 @@ package minos.lineage;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,18 +43,19 @@ final class Lineage {
             .mapToLong(it -> it.invocation().time())
             .min()
             .orElse(Long.MAX_VALUE);
-    // A node may go down while its answer is on its way. The syncs of the recovery come too late.
+    // A node may go down while the answer is on its way. The syncs of the recovery come too late.
     long promised = missing.promisedNanos();
-    long decidedNanos =
-        run.crashOf(MissingWrite.nodeOf(missing.promise()), promised - ANSWER_DELAY_NANOS, promised)
-            .map(crash -> RunFacts.downNanos(crash) - 1)
-            .orElse(promised);
+    Map<String, Long> lastUpNanos = new HashMap<>();
+    run.nodes()
+        .forEach(node ->
+            run.crashOf(node, promised - ANSWER_DELAY_NANOS, promised)
+                .ifPresent(crash -> lastUpNanos.put(node, RunFacts.downNanos(crash) - 1)));
     run.sightings()
         .accept(it -> {
           boolean isVisible = it.kind() == Kind.RECEIVED ? seesLinks : seesFiles;
           boolean isRelevant =
               it.mark() == 0
-                  ? it.nanos() <= decidedNanos
+                  ? it.nanos() <= lastUpNanos.getOrDefault(it.node(), promised)
                   : it.mark() == mark && (it.nanos() <= endNanos || it.kind() == Kind.RECEIVED);
           if (it.kind() == Kind.UNWATCHED
               || (isVisible && isRelevant && it.nanos() >= missing.startNanos())) {

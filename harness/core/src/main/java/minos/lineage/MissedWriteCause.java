@@ -64,7 +64,10 @@ record MissedWriteCause(
 
   private boolean wasAckedByReplacedLeader() {
     String node = MissingWrite.nodeOf(missing.promise());
-    return leaders.electionAt(missing.startNanos()).filter(it -> it.node().equals(node)).isPresent()
+    boolean hasLed =
+        leaders.electionAt(missing.startNanos()).filter(it -> it.node().equals(node)).isPresent()
+            || AnsweringRole.of(missing.promise(), leaders, run) == AnsweringRole.FORMER_LEADER;
+    return hasLed
         && leaders
             .electionAt(missing.promisedNanos())
             .filter(it -> !it.node().equals(node))
