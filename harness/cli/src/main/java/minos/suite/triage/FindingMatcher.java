@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minos.fault.FaultGroups;
+import minos.outcome.Finding;
 import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
@@ -266,6 +268,20 @@ public final class FindingMatcher {
                 .flatMap(key -> key.trigger().stream()))
         .filter(occurrence.faultGroups()::containsAll)
         .findFirst()
-        .orElse(occurrence.faultGroups());
+        .orElseGet(() -> likelyGroups(occurrence));
+  }
+
+  /**
+   * A server mostly fails when it restarts, so other faults are suspected only in a run without
+   * restarts.
+   */
+  private static List<String> likelyGroups(Occurrence occurrence) {
+    List<String> withRestart =
+        occurrence.faultGroups().stream()
+            .filter(it -> FaultGroups.selfAndWeaker(it).contains(FaultGroups.KILL))
+            .toList();
+    return occurrence.symptom().kind() == Finding.Kind.CRASH && !withRestart.isEmpty()
+        ? withRestart
+        : occurrence.faultGroups();
   }
 }
