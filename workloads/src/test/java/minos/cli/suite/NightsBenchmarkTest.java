@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import minos.raft.flaw.Flaw;
 import minos.raft.flaw.FlawVisibility;
 import minos.raft.flaw.Flaws;
 import minos.run.ParallelRuns;
+import minos.suite.CaseReport;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingSummary;
 import org.junit.jupiter.api.DisplayName;
@@ -113,12 +115,12 @@ class NightsBenchmarkTest {
     user.paste();
     add(Row.FINDINGS_IN_FIRST_BLOCK, user.pastedLines());
     SuiteReport again = user.play(1, flaw);
-    count(Row.GREEN_AFTER_ONE_BLOCK, again.verdict().exitCode() == 0);
+    count(Row.GREEN_AFTER_ONE_BLOCK, !isRed(flaw + " again", again));
     groups.forEach(it -> count(Row.FAULT_GROUPS_STILL_TESTED, testedGroups(again).contains(it)));
     user.paste();
     SimulatedNights afterFirstNight = user.fork();
     for (int night = 2; night < 2 + FURTHER_NIGHTS; night++) {
-      count(Row.FURTHER_RED_NIGHTS, user.play(night, flaw).verdict().exitCode() != 0);
+      count(Row.FURTHER_RED_NIGHTS, isRed(flaw + " in night " + night, user.play(night, flaw)));
       user.paste();
     }
     add(Row.FINDINGS_AFTER_FIVE_NIGHTS, user.pastedLines());
@@ -164,6 +166,25 @@ class NightsBenchmarkTest {
             count(
                 Row.GONE_IN_NEXT_SUITE,
                 !after.find(it.key().fingerprint()).orElseThrow().isOpen()));
+  }
+
+  private static boolean isRed(String name, SuiteReport night) {
+    if (night.verdict().exitCode() == 0) {
+      return false;
+    }
+    System.out.println(
+        name
+            + " is red: "
+            + night.findingSummary().findings().stream()
+                .filter(it -> it.isOpen() && it.quarantine().isEmpty())
+                .map(it -> it.sampleOccurrence().describe())
+                .toList()
+            + " "
+            + night.cases().stream()
+                .collect(
+                    Collectors.groupingBy(
+                        CaseReport::status, TreeMap::new, Collectors.counting())));
+    return true;
   }
 
   private static boolean canCombine(String one, String other) {

@@ -55,7 +55,7 @@ final class SimulatedNights {
   /** A night that also replays and shrinks. */
   SuiteReport playWithScenarios(int night, String... flaws) throws IOException {
     return run(
-        night, List.of(flaws), List.of("--findings=" + folder.resolve("found"), "--budget=4m"));
+        night, List.of(flaws), List.of("--findings=" + folder.resolve("found"), "--budget=45s"));
   }
 
   private SuiteReport run(int night, List<String> flaws, List<String> options) throws IOException {

@@ -22,7 +22,7 @@ class AimedRoundTest {
   void cuts_the_leader_off_before_the_node_with_the_failed_write_restarts() {
     assertEquals(
         Set.of(
-            "partition follower, error-at-call follower, partition leader, start, stop-partition,"
+            "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
                 + " stop-partition"),
         samples("partition,error-at-call", 3, AimedRound::failWrite));
   }
@@ -30,7 +30,7 @@ class AimedRoundTest {
   @Test
   void needs_no_partition_for_a_single_server() {
     assertEquals(
-        Set.of("power-loss-at-call leader, start"),
+        Set.of("power-loss-at-call leader, restart"),
         samples("power-loss-at-call", 1, AimedRound::losePowerAfterSkippedSync));
   }
 }

@@ -210,7 +210,7 @@ class DenseScheduleTest {
   @Test
   void injects_all_selected_types_and_no_others_and_names_the_events_that_they_follow() {
     List<FaultAction.Inject> injected =
-        LongStream.rangeClosed(1, 5)
+        LongStream.rangeClosed(1, 20)
             .mapToObj(seed -> injections(actions(FAULTS, 3, 250 * MILLISECOND, seed)))
             .flatMap(List::stream)
             .toList();
