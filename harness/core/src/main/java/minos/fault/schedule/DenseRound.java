@@ -89,6 +89,15 @@ final class DenseRound {
     this.style = DenseStyle.draw(seed.child("style"));
   }
 
+  boolean hasSingleFault() {
+    return faults.hasTypeMatching(hasDenseUse(DenseUse.OWN_ROUND));
+  }
+
+  boolean canMove() {
+    return faults.hasTypeMatching(
+        hasDenseUse(DenseUse.OWN_ROUND).or(hasDenseUse(DenseUse.AT_CALL)).negate());
+  }
+
   boolean canIsolate() {
     return faults.hasTypeMatching(hasDenseUse(DenseUse.CUTS_OFF_NODES));
   }

@@ -11,8 +11,8 @@ import minos.fault.Fault;
 import minos.fault.FaultType;
 
 /**
- * The conditions of the {@link RoundTable}: what a run has seen so far, and what it has yet to
- * test.
+ * The conditions of the table in {@link RoundKind}: what a run has seen so far, and what it has yet
+ * to test.
  */
 record RoundConditions(DenseTargets targets, PastRounds past, long elapsedNanos) {
   private static final int BLACKOUTS_MAX = 2;
