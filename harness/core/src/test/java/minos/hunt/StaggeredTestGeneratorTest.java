@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import minos.fault.schedule.SchedulePattern;
-import minos.report.run.SampleReports;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -70,7 +70,7 @@ class StaggeredTestGeneratorTest {
   }
 
   private static minos.run.Test drawn(long seed, boolean choosesServers) {
-    return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), choosesServers, Map.of())
+    return new TargetedTestGenerator(SampleRun.TEST.withSeed(seed), choosesServers, Map.of())
         .drawStaggeredFaults();
   }
 }

@@ -13,7 +13,7 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
-import minos.report.run.SampleReports;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -81,6 +81,6 @@ class SwarmTestGeneratorTest {
   }
 
   private static minos.run.Test drawn(long seed) {
-    return SwarmTestGenerator.draw(SampleReports.TEST.withSeed(seed), Map.of());
+    return SwarmTestGenerator.draw(SampleRun.TEST.withSeed(seed), Map.of());
   }
 }

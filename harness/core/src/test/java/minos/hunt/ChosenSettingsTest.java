@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.Map;
-import minos.report.run.SampleReports;
+import minos.results.SampleRun;
 import minos.run.WorkloadSettings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -20,7 +20,7 @@ class ChosenSettingsTest {
 
   @Test
   void hold_in_every_test_that_is_drawn() {
-    minos.run.Test usual = SampleReports.TEST;
+    minos.run.Test usual = SampleRun.TEST;
     for (long seed = 0; seed < 50; seed++) {
       minos.run.Test pattern =
           new minos.run.Test(

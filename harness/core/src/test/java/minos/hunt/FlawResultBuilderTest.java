@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import minos.report.run.SampleReports;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -123,6 +123,6 @@ class FlawResultBuilderTest {
   }
 
   private static minos.run.Test seeded(long seed) {
-    return SampleReports.TEST.withSeed(seed);
+    return SampleRun.TEST.withSeed(seed);
   }
 }

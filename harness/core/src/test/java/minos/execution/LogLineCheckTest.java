@@ -12,8 +12,8 @@ import minos.check.Verdict;
 import minos.cluster.LogLineRules;
 import minos.history.History;
 import minos.outcome.Outcome;
-import minos.report.run.SampleReports;
 import minos.results.RunFolder;
+import minos.results.SampleRun;
 import minos.results.logs.NodeLogs;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -56,7 +56,7 @@ class LogLineCheckTest {
     Outcome outcome =
         CHECK.addTo(
             Outcome.EMPTY,
-            NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
+            NodeLogs.of(new RunFolder(folder), SampleRun.INFO, new History(List.of())));
     Verdict verdict = outcome.runVerdict();
 
     assertEquals(Validity.INVALID, verdict.validity());

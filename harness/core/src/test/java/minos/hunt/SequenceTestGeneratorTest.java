@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import minos.cluster.Capability;
 import minos.fault.schedule.KnownSequences;
-import minos.report.run.SampleReports;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -66,7 +66,7 @@ class SequenceTestGeneratorTest {
   }
 
   private static minos.run.Test drawn(long seed, Map<Capability, String> lacks) {
-    return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), true, lacks)
+    return new TargetedTestGenerator(SampleRun.TEST.withSeed(seed), true, lacks)
         .drawKnownSequences();
   }
 }
