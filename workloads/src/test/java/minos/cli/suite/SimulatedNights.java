@@ -52,10 +52,14 @@ final class SimulatedNights {
     return run(night, List.of(flaws), List.of());
   }
 
-  /** A night that also replays and shrinks. */
+  /** A night that also replays and shrinks. Shrinking would use up any budget. */
   SuiteReport playWithScenarios(int night, String... flaws) throws IOException {
     return run(
-        night, List.of(flaws), List.of("--findings=" + folder.resolve("found"), "--budget=45s"));
+        night,
+        List.of(flaws),
+        List.of(
+            "--findings=" + folder.resolve("found"),
+            "--budget=" + (flaws.length > 0 ? "45s" : "4m")));
   }
 
   private SuiteReport run(int night, List<String> flaws, List<String> options) throws IOException {
