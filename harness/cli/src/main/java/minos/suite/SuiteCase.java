@@ -183,10 +183,12 @@ public record SuiteCase(
 
   /**
    * Whether the case must find a known bug of its store, and no other bug. The system of such a
-   * case has a version, as in {@code nats@2.9.10}.
+   * case has a version, as in {@code nats@2.9.10}. A script may provoke another of its bugs.
    */
   boolean expectsKnownBug() {
-    return expectation == Expectation.INVALID && option(SYSTEM).contains("@");
+    return expectation == Expectation.INVALID
+        && option(SYSTEM).contains("@")
+        && !options.containsKey(RunOptions.FAULT_SCRIPT.name());
   }
 
   /** Returns {@code <suite>.<system>.<workload>}, the {@code classname} in {@code suite.json}. */
