@@ -1,6 +1,8 @@
 package minos.run.trust;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,16 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import minos.check.Checker;
 import minos.cluster.Client;
+import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
 import minos.cluster.Network;
 import minos.cluster.Node;
+import minos.fault.FaultValue;
+import minos.fault.ProvenFaults;
 import minos.fault.schedule.FaultSchedule;
+import minos.fault.schedule.FaultSchedule.Next;
 import minos.fault.schedule.OpeningCoverage;
 import minos.generate.Generator;
+import minos.generate.Generator.Context;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.generate.Seed;
@@ -26,12 +39,15 @@ import minos.history.Op;
 import minos.run.Coverage;
 import minos.run.FaultPlan;
 import minos.run.RunResult;
+import minos.run.SimulatedMapRun;
 import minos.run.StoreMemory;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The liveness check")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -68,11 +84,56 @@ class ClusterRecoveryCheckTest {
           }
         };
 
-    judged(
-        new ReadsAndWrites(writes), new Idle(Set.of(), Duration.ZERO, new ArrayList<>(), opened));
+    Optional<String> failure =
+        judged(
+            new ReadsAndWrites(writes),
+            new Idle(Set.of(), Duration.ZERO, new ArrayList<>(), opened));
 
+    assertTrue(failure.isPresent());
     assertEquals(generated, opened);
     assertEquals(generated.size(), Set.copyOf(generated).size(), "each attempt is a new process");
+  }
+
+  @Test
+  void needs_five_nodes_to_settle_with_all_and_then_with_three() {
+    RunResult calm = new MadeUpRun().result();
+
+    assertEquals(Optional.empty(), withQuorum(3).checkLiveness(calm));
+    assertEquals(Optional.of("with a minority down: no leader"), withQuorum(4).checkLiveness(calm));
+    assertEquals(Optional.of("no leader"), withQuorum(6).checkLiveness(calm));
+  }
+
+  @Test
+  void names_the_first_final_reads_without_a_response() {
+    MadeUpRun run = new MadeUpRun();
+    IntStream.range(0, 7).forEach(key -> run.missingReads.add(new Invocation("read", key, null)));
+
+    assertTrue(
+        withQuorum(3).checkLiveness(run.result()).orElseThrow().endsWith("read of 4 and 2 more"));
+  }
+
+  @Test
+  void expects_nodes_to_settle_only_if_all_faults_are_healed() {
+    MadeUpRun run = new MadeUpRun();
+    run.inject("kill-one");
+    assertEquals(Optional.empty(), withQuorum(5).checkSettling(run.result()));
+    assertTrue(withQuorum(6).checkSettling(run.result()).orElseThrow().endsWith("no leader."));
+
+    run.faults.add(ProvenFaults.active("kill-one", new FaultValue.Nodes(List.of("n1"))));
+    assertEquals(Optional.empty(), withQuorum(6).checkSettling(run.result()));
+  }
+
+  private static ClusterRecoveryCheck withQuorum(int quorum) {
+    return withQuorum(quorum, Optional.empty());
+  }
+
+  private static ClusterRecoveryCheck withQuorum(int quorum, Optional<Members> members) {
+    List<Node> five = new SimulatedMapRun().system.nodes();
+    return new ClusterRecoveryCheck(
+        new Idle(
+            Set.of(), Duration.ZERO, new ArrayList<>(), new ArrayList<>(), five, quorum, members),
+        new ReadsAndWrites(Generators.nothing()),
+        OPTIONS);
   }
 
   private static Optional<String> judged(Set<String> answered, Duration after) {
@@ -141,18 +202,31 @@ class ClusterRecoveryCheckTest {
   }
 
   /**
-   * A cluster without nodes that responds only to some operations.
+   * A cluster that responds only to some operations.
    *
    * @param after time until a response
    * @param answers responses that are pending
    * @param opened processes of the clients so far
+   * @param quorum how many nodes must run for it to settle
    */
   private record Idle(
-      Set<String> answered, Duration after, List<Runnable> answers, List<Integer> opened)
+      Set<String> answered,
+      Duration after,
+      List<Runnable> answers,
+      List<Integer> opened,
+      List<Node> nodes,
+      int quorum,
+      Optional<Members> members)
       implements Cluster {
+    Idle(Set<String> answered, Duration after, List<Runnable> answers, List<Integer> opened) {
+      this(answered, after, answers, opened, List.of(), 0, Optional.empty());
+    }
+
     @Override
-    public List<Node> nodes() {
-      return List.of();
+    public Optional<String> unrest() {
+      long running =
+          nodes.stream().filter(it -> assertDoesNotThrow(it::state) == Node.State.RUNNING).count();
+      return running >= quorum ? Optional.empty() : Optional.of("no leader");
     }
 
     @Override
@@ -200,5 +274,41 @@ class ClusterRecoveryCheckTest {
 
     @Override
     public void close() {}
+  }
+
+  /** The first requests for its three voters are lost. */
+  private record ThreeVoters(AtomicInteger losses) implements Members {
+    @Override
+    public SortedSet<String> voters() throws FaultNotInjected {
+      if (losses.getAndDecrement() > 0) {
+        throw new FaultNotInjected("no answer");
+      }
+      return new TreeSet<>(List.of("n1", "n2", "n3"));
+    }
+
+    @Override
+    public List<String> ask(List<Members.Wish> changes) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "4 | 0 | ''",
+        "5 | 0 | with a minority down: no leader",
+        "5 | 9 | with a minority down: no leader",
+        "4 | 10 | after healing: no answer",
+      })
+  void kills_a_minority_of_the_voters_and_asks_for_them_ten_times(
+      int quorum, int losses, String failure) {
+    Members members = new ThreeVoters(new AtomicInteger(losses));
+
+    assertEquals(
+        failure,
+        withQuorum(quorum, Optional.of(members))
+            .checkLiveness(new MadeUpRun().result())
+            .orElse(""));
   }
 }

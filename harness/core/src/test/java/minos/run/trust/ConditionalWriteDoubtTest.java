@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ConditionalWriteDoubtTest {
   @Test
   void is_in_doubt_until_a_value_was_replaced_too() {
-    List<Operation> history = new ArrayList<>(Collections.nCopies(100, cas(1L, Op.Type.FAIL)));
+    List<Operation> history = new ArrayList<>(Collections.nCopies(30, cas(1L, Op.Type.FAIL)));
     history.add(cas(null, Op.Type.OK));
     assertEquals(1, RunTrustCheck.conditionalWriteDoubts(history).size());
 

@@ -115,4 +115,21 @@ class UntestedFaultsTest {
     return new UntestedFaults(
         support, plan, new ExcludedFaults(List.of()), Optional.of(new StoreWithLog()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"partition, false", "kill, true"})
+  void an_earlier_partition_counts_only_for_a_run_that_plans_them_too(
+      String faults, boolean isRequired) {
+    StoreMemory memory = new StoreMemory();
+    memory.addTested(
+        List.of(
+            ProvenFaults.healed(
+                ProvenFaults.active("partition-one", new FaultValue.Nodes(List.of("n1"))))));
+
+    assertEquals(
+        isRequired,
+        untested(3, faults, memory)
+            .notTestedBy(List.of())
+            .anyMatch(it -> it.subject().equals("partitions") && it.isRequired()));
+  }
 }
