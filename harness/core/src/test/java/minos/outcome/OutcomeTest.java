@@ -1,16 +1,24 @@
 package minos.outcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import minos.check.Counterexample;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
+import minos.check.proof.Certificate;
+import minos.check.proof.Reason;
 import minos.history.History;
 import minos.history.Op;
+import minos.history.Operation;
 import minos.model.NilReads;
 import minos.model.Register;
 import minos.run.TimedCheck;
@@ -20,6 +28,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("An outcome")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -96,10 +105,92 @@ class OutcomeTest {
             .check(history, new Linearizability(new Register(null, NilReads.ABSENT)))
             .verdict();
 
+    Outcome outcome = Outcome.EMPTY.withHistoryVerdict(verdict, history.operations());
+
     assertEquals(
-        List.of(symptom),
-        Outcome.EMPTY.withHistoryVerdict(verdict, history.operations()).findings().stream()
-            .map(it -> it.signature().reason())
-            .toList());
+        symptom.equals("lost write"),
+        Symptoms.readOfLostWrite(outcome.findings().getFirst()).isPresent());
+    assertEquals(
+        List.of(symptom), outcome.findings().stream().map(it -> it.signature().reason()).toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource(Validity.class)
+  void takes_the_validity_of_another_check_and_stores_it_as_a_part(Validity validity) {
+    List<String> reasons = validity == Validity.VALID ? List.of() : List.of("A key is missing.");
+    Verdict ballast = new Verdict(validity, "ballast", reasons, List.of());
+
+    Outcome outcome = Outcome.EMPTY.withCheckResult(RunCheck.fromLabel("ballast"), ballast);
+
+    assertEquals(validity, outcome.verdict().validity());
+    assertEquals(
+        validity == Validity.INVALID ? "run" : "linearizable", outcome.verdict().checker());
+    assertEquals(List.of(ballast), outcome.runVerdict().parts());
+  }
+
+  @Test
+  void keeps_other_findings_when_its_history_is_checked_again() {
+    Outcome outcome =
+        with(HANG)
+            .withHistoryVerdict(Verdict.invalid("set", "Lost."), List.of())
+            .withHistoryVerdict(Verdict.valid("set"), List.of());
+
+    assertEquals(List.of(HANG), outcome.distinctFindings());
+    assertEquals(Set.of("did not recover"), outcome.anomalies());
+  }
+
+  @Test
+  void prints_violations_before_crashes_and_no_hint_beside_an_invalid_history() {
+    Outcome outcome =
+        with(CRASH, Finding.of(RunCheck.LOG_REPORTS, true, List.of("A race.")))
+            .withDoubts(Doubt.of(RunCheck.OVERLOAD, Doubt.Rank.HINT, List.of("Slow.")))
+            .withDoubts(Doubt.of(RunCheck.FAULTS, Doubt.Rank.CONSEQUENCE, List.of("No kill.")));
+
+    assertEquals(List.of("A race.", "n1 crashed.", "Slow."), outcome.verdict().reasons());
+    assertEquals(
+        List.of("Lost.", "A race.", "n1 crashed."),
+        outcome.withHistoryVerdict(Verdict.invalid("set", "Lost."), List.of()).verdict().reasons());
+  }
+
+  @Test
+  void stores_a_crash_as_a_nested_verdict() {
+    assertEquals(
+        List.of(Verdict.unknown("server-failed", "n1 crashed.")),
+        with(CRASH).runVerdict().parts().getFirst().parts());
+    assertEquals(with(CRASH).storeFailure(), StoreFailure.byDisplayName("server failed"));
+  }
+
+  @Test
+  void makes_violations_only_of_the_findings_of_the_given_check() {
+    assertTrue(with(CRASH).mapFindings(RunCheck.NODES, Finding::asViolation).hasNodeViolation());
+    assertFalse(
+        with(CRASH, HANG).mapFindings(RunCheck.RECOVERY, Finding::asViolation).hasNodeViolation());
+  }
+
+  @Test
+  void after_an_early_stop_drops_only_the_doubts_that_need_a_whole_run() {
+    Outcome aborted = Outcome.aborted("No disk.");
+    List<Doubt> missed = Doubt.of(RunCheck.FAULTS, Doubt.Rank.INDEPENDENT, List.of("No kill."));
+
+    assertEquals(aborted, aborted.withDoubts(missed).withoutEarlyStopDoubts());
+  }
+
+  @Test
+  void has_a_finding_for_each_anomaly_so_that_an_accepted_one_hides_no_other() {
+    var read =
+        new Operation(
+            new Op(0, 0, 0, Op.Type.INVOKE, "read", 1L, null, Map.of()), Optional.empty());
+    List<String> anomalies = List.of("lost element", Symptoms.UNWRITTEN_VALUE);
+    List<Verdict> parts =
+        anomalies.stream()
+            .map(name -> new Certificate.InProse(name, List.of(read), Reason.of("Wrong."), true))
+            .map(it -> Verdict.invalid("set", new Counterexample(read, List.of(), it)))
+            .toList();
+
+    Outcome outcome = Outcome.EMPTY.withHistoryVerdict(Verdict.of("set", parts), List.of());
+
+    assertEquals(
+        anomalies, outcome.findings().stream().map(it -> it.signature().reason()).toList());
+    assertEquals(Set.copyOf(anomalies), outcome.anomalies());
   }
 }
