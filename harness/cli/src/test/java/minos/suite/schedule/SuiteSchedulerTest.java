@@ -1,0 +1,399 @@
+package minos.suite.schedule;
+
+import static minos.suite.SampleCases.real;
+import static minos.suite.SampleCases.simulated;
+import static minos.suite.triage.SampleNights.CRASH;
+import static minos.suite.triage.SampleNights.MISSING;
+import static minos.suite.triage.SampleNights.run;
+import static minos.suite.triage.SampleNights.seen;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import minos.quarantine.Quarantine;
+import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.CaseRunResult.Ending;
+import minos.suite.CaseStatus;
+import minos.suite.RequiredCases;
+import minos.suite.SampleCases;
+import minos.suite.Suite;
+import minos.suite.SuiteCase;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.Occurrence;
+import minos.suite.report.AttemptJson;
+import minos.suite.schedule.SuiteEffect.EndRuns;
+import minos.suite.triage.FindingMatcher;
+import minos.suite.triage.SampleNights;
+import minos.suite.triage.Triage;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The scheduler of a suite")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class SuiteSchedulerTest {
+  private static final Occurrence BUG = seen(CRASH, "kill");
+  private static final CaseRunResult UNKNOWN = SampleCases.attempt(Ending.UNKNOWN, "slow");
+  private static final CaseRunResult CRASHED = UNKNOWN.with(run(BUG).finding().orElseThrow());
+
+  private final List<Quarantine> quarantine = new ArrayList<>();
+  private final List<ScheduledRun> active = new ArrayList<>();
+  private final List<SuiteEffect> effects = new ArrayList<>();
+  private final List<AttemptJson.Line> saved = new ArrayList<>();
+  private FindingMemory memory = FindingMemory.EMPTY;
+  private RequiredCases required = RequiredCases.ALL;
+  private Optional<Duration> budget = Optional.empty();
+  private boolean failsFast;
+  private boolean shrinks;
+  private int room = 1;
+  private int seconds;
+  private SuiteScheduler scheduler = scheduler();
+
+  private record Host(int room) implements SuiteHost {
+    @Override
+    public Optional<String> whyUnavailable(SuiteCase testCase) {
+      return Optional.of("no engine").filter(any -> testCase.name().startsWith("absent"));
+    }
+
+    @Override
+    public boolean hasRoomFor(SuiteCase testCase, List<SuiteCase> running) {
+      return running.size() < room;
+    }
+  }
+
+  private SuiteScheduler scheduler(SuiteCase... cases) {
+    var suite =
+        new Suite(
+            "nightly",
+            List.of(),
+            List.of(),
+            budget,
+            required,
+            /* retries= */ 1,
+            Suite.Tolerance.DEFAULT,
+            List.of(),
+            false,
+            false);
+    var matcher = new FindingMatcher(memory, SampleNights.report(2, quarantine));
+    return new SuiteScheduler(
+        new SuiteConfig(
+            suite, List.of(cases), budget, /* parallel= */ 2, failsFast, shrinks, matcher),
+        new Host(room));
+  }
+
+  private void start(SuiteCase... cases) {
+    active.clear();
+    scheduler = scheduler(cases);
+    step(new SuiteEvent.Resumed(List.copyOf(saved)));
+  }
+
+  private List<SuiteEffect> step(SuiteEvent event) {
+    List<SuiteEffect> next = scheduler.step(event, Duration.ofSeconds(seconds));
+    for (SuiteEffect effect : next) {
+      if (effect instanceof SuiteEffect.Start start) {
+        active.add(start.run());
+      } else if (effect instanceof SuiteEffect.Save save) {
+        saved.add(save.attempt());
+      }
+    }
+    effects.addAll(next);
+    assertEquals(active.isEmpty(), scheduler.isDone());
+    return next;
+  }
+
+  private List<SuiteEffect> tick(int second) {
+    seconds = second;
+    return step(new SuiteEvent.Tick());
+  }
+
+  /** Ends the oldest active run, once for each result. */
+  private void end(CaseRunResult... results) {
+    for (CaseRunResult result : results) {
+      step(new SuiteEvent.RunEnded(active.removeFirst(), result));
+    }
+  }
+
+  private void assertActive(Integer... indices) {
+    assertEquals(List.of(indices), active.stream().map(ScheduledRun::index).toList());
+  }
+
+  private void assertEnded(CaseStatus... statuses) {
+    assertActive();
+    assertEquals(List.of(statuses), scheduler.allCases().stream().map(CaseReport::status).toList());
+  }
+
+  private void acceptBug() {
+    quarantine.add(
+        new Quarantine(
+            new Quarantine.OneFinding(BUG.key().fingerprint(), Optional.empty()),
+            "storage",
+            "#1",
+            LocalDate.MAX,
+            "n.yaml:9"));
+  }
+
+  private SuiteCase replay(int runs) {
+    memory =
+        Triage.classify(
+                FindingMemory.EMPTY,
+                SampleNights.report(1, List.of(), SampleNights.failed(BUG)),
+                Optional.empty())
+            .memory();
+    return SampleNights.replays(BUG, 1, run()).testCase().withValidRunLimit(runs);
+  }
+
+  private static CaseRunResult taking(int wallSeconds, CaseRunResult run) {
+    var times =
+        new CaseRunResult.Times(SampleCases.NIGHT, Duration.ofSeconds(wallSeconds), Duration.ZERO);
+    return new CaseRunResult(
+        run.ending(),
+        run.reasons(),
+        run.command(),
+        run.folder(),
+        run.finding(),
+        run.knossosOpinion(),
+        times,
+        run.metrics(),
+        run.notTested());
+  }
+
+  @Test
+  void starts_replays_first_and_then_the_cases_that_must_run() {
+    room = 3;
+    required = new RequiredCases(0, List.of("*must*"));
+    start(real("may", 1), real("must", 1), replay(1));
+
+    assertActive(2, 1, 0);
+  }
+
+  @Test
+  void runs_a_limited_number_of_simulations_and_none_beside_a_real_run() {
+    room = 9;
+    start(simulated("a", 1), simulated("a", 2), simulated("a", 3), real("b", 1));
+    assertActive(0, 1);
+    end(run(), run());
+    assertActive(2);
+    end(run());
+    assertActive(3);
+    assertEquals(3, scheduler.finishedCases().size());
+  }
+
+  @Test
+  void skips_a_case_that_cannot_run_only_if_it_is_optional() {
+    SuiteCase absent = real("absent", 1);
+    start(
+        absent,
+        new SuiteCase(
+            "nightly",
+            "absent",
+            absent.options(),
+            absent.expectation(),
+            /* isOptional= */ true,
+            "n.yaml:1"));
+
+    assertEnded(CaseStatus.ERROR, CaseStatus.UNAVAILABLE);
+  }
+
+  @Test
+  void retries_an_unknown_run_with_its_seed_but_never_a_violation() {
+    start(real("a", 7));
+    end(UNKNOWN);
+    assertEquals(List.of(new ScheduledRun(0, 2, real("a", 7), List.of(), true)), active);
+    end(run(BUG));
+
+    assertEnded(CaseStatus.VIOLATION);
+  }
+
+  @Test
+  void keeps_the_results_from_before_an_interruption_when_it_resumes() {
+    SuiteCase[] cases = {real("a", 1), real("a", 2), real("a", 3)};
+    start(cases);
+    end(run(BUG));
+    step(new SuiteEvent.Interrupted());
+    end(run());
+    assertEnded(CaseStatus.VIOLATION, CaseStatus.NOT_RUN, CaseStatus.NOT_RUN);
+
+    start(cases);
+    end(run(), run());
+    assertEnded(CaseStatus.VIOLATION, CaseStatus.PASSED, CaseStatus.PASSED);
+  }
+
+  @Test
+  void fails_fast_by_cancelling_other_runs_whose_violations_still_count() {
+    failsFast = true;
+    room = 3;
+    start(real("a", 1), real("a", 2), real("a", 3), real("a", 4), real("a", 5));
+    end(run());
+    assertFalse(effects.contains(EndRuns.CANCEL));
+    end(run(BUG), run(BUG), CRASHED);
+
+    assertEquals(1, Collections.frequency(effects, EndRuns.CANCEL));
+    assertEnded(
+        CaseStatus.PASSED,
+        CaseStatus.VIOLATION,
+        CaseStatus.VIOLATION,
+        CaseStatus.NOT_RUN,
+        CaseStatus.NOT_RUN);
+  }
+
+  @Test
+  void ends_runs_beyond_the_budget_in_stages_and_counts_crashes_until_it_aborts() {
+    budget = Optional.of(Duration.ofSeconds(100));
+    room = 3;
+    start(real("a", 1), real("a", 2), real("a", 3));
+
+    assertEquals(List.of(), tick(99));
+    assertEquals(List.of(EndRuns.STOP), tick(100));
+    end(CRASHED, UNKNOWN.with(run(seen(MISSING)).finding().orElseThrow()));
+    assertEquals(List.of(EndRuns.STOP), tick(145));
+    assertEquals(List.of(EndRuns.ABORT), tick(175));
+    assertEquals(List.of(), tick(999));
+    end(CRASHED);
+    assertEnded(CaseStatus.UNKNOWN, CaseStatus.NOT_RUN, CaseStatus.NOT_RUN);
+  }
+
+  @Test
+  void keeps_a_crash_at_the_start_if_its_retry_is_stopped() {
+    start(real("a", 1));
+    end(SampleCases.attempt(Ending.ERROR, "no start").with(CRASHED.finding().orElseThrow()));
+    step(new SuiteEvent.Interrupted());
+    end(UNKNOWN);
+
+    assertEnded(CaseStatus.ERROR);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "VALID | 1",
+        "INVALID | 0",
+      })
+  void forecasts_only_from_runs_that_did_not_end_early(Ending first, int started) {
+    budget = Optional.of(Duration.ofSeconds(100));
+    start(real("a", 1), real("a", 2));
+    seconds = 60;
+    end(taking(31, SampleCases.attempt(first)));
+
+    assertEquals(started, active.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "false | false | 1 | 1",
+        "true | false | 1 | 0",
+        "true | true | 0.5 | 1",
+        "true | true | 0.4 | 0",
+      })
+  void reserves_time_to_shrink_but_for_an_accepted_finding_only_spare_time(
+      boolean shouldShrink, boolean isAccepted, double mustRun, int started) {
+    budget = Optional.of(Duration.ofSeconds(100));
+    shrinks = shouldShrink;
+    required = new RequiredCases(mustRun, List.of());
+    if (isAccepted) {
+      acceptBug();
+    }
+    start(real("a", 1), real("a", 2));
+    end(run(BUG));
+
+    assertEquals(started, active.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "VALID | UNAVAILABLE",
+        "INVALID | NOT_RUN",
+      })
+  void merges_like_cases_of_a_slow_store_but_drops_them_only_after_a_pass(
+      Ending ending, CaseStatus merged) {
+    required = new RequiredCases(0, List.of());
+    budget = Optional.of(Duration.ofSeconds(100));
+    SuiteCase dense = real("a", 1).with("fault-schedule", "dense");
+    start(
+        dense,
+        dense.with("seed", "2"),
+        real("b", 1),
+        dense.with("seed", "3"),
+        dense.with("seed", "4"));
+    end(taking(60, run()));
+
+    assertEquals(List.of(3), active.getFirst().replacedCases());
+    assertEquals(Duration.ofMinutes(1), active.getFirst().effectiveCase().time());
+    seconds = 90;
+    end(SampleCases.attempt(ending));
+    assertEquals(merged, scheduler.allCases().get(3).status());
+    assertEquals("too little of the budget was left", scheduler.allCases().getLast().reason());
+  }
+
+  @Test
+  void replays_once_alone_and_then_side_by_side_with_new_seeds() {
+    room = 9;
+    start(replay(4));
+    assertActive(0);
+    end(run());
+    assertEquals(List.of(2, 3, 4), active.stream().map(ScheduledRun::number).toList());
+    assertEquals(
+        IntStream.of(1, 2, 3).mapToObj(replay(4)::forNextAttempt).toList(),
+        active.stream().map(ScheduledRun::effectiveCase).toList());
+    end(run(), run(), run());
+
+    assertEnded(CaseStatus.PASSED);
+  }
+
+  @Test
+  void ends_a_replay_when_its_finding_shows() {
+    acceptBug();
+    start(replay(4));
+    end(run(), run(BUG));
+
+    assertEnded(CaseStatus.QUARANTINED);
+  }
+
+  @Test
+  void ends_a_replay_when_another_finding_fails_the_suite() {
+    start(replay(4));
+    end(run(seen(MISSING)));
+
+    assertEnded(CaseStatus.VIOLATION);
+  }
+
+  @Test
+  void gives_a_replay_one_more_retry_for_each_valid_run() {
+    start(replay(4));
+    end(UNKNOWN, run(), UNKNOWN, UNKNOWN);
+
+    assertEnded(CaseStatus.PASSED);
+  }
+
+  @Test
+  void omits_the_trigger_of_an_accepted_finding_until_a_case_passes_and_then_in_every_other_case() {
+    acceptBug();
+    SuiteCase whole = real("a", 1).with("faults", "available");
+    start(whole, whole, whole);
+    assertFalse(active.getFirst().endsAtViolation());
+
+    end(run(BUG));
+    assertActive(0);
+    assertEquals(whole.withoutFaults("kill"), active.getFirst().effectiveCase());
+    end(run());
+    assertEquals(whole.withoutFaults("kill"), active.getFirst().effectiveCase());
+    end(run());
+    assertEquals(whole, active.getFirst().effectiveCase());
+    end(run(BUG));
+    assertEnded(CaseStatus.PASSED, CaseStatus.PASSED, CaseStatus.QUARANTINED);
+  }
+}

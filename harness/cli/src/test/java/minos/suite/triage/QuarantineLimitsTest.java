@@ -1,0 +1,342 @@
+package minos.suite.triage;
+
+import static minos.suite.triage.SampleNights.CRASH;
+import static minos.suite.triage.SampleNights.MISSING;
+import static minos.suite.triage.SampleNights.failed;
+import static minos.suite.triage.SampleNights.passed;
+import static minos.suite.triage.SampleNights.replays;
+import static minos.suite.triage.SampleNights.run;
+import static minos.suite.triage.SampleNights.seen;
+import static minos.suite.triage.SampleNights.shrunk;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.outcome.Cause;
+import minos.outcome.stack.Signature;
+import minos.quarantine.Quarantine;
+import minos.suite.CaseReport;
+import minos.suite.SampleCases;
+import minos.suite.SuiteCase;
+import minos.suite.SuiteReport;
+import minos.suite.finding.FailureRate;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.Occurrence;
+import minos.suite.finding.Symptom;
+import minos.suite.finding.TrackedFinding;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A quarantine")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class QuarantineLimitsTest {
+  private static final Symptom SKIPPED =
+      new Symptom("raft-kv", MISSING.kind(), new Signature("skipped", List.of()), false);
+  private static final Occurrence GAP = shrunk(SKIPPED, "kill");
+
+  private final List<Quarantine> quarantine = new ArrayList<>();
+  private FindingMemory memory = FindingMemory.EMPTY;
+  private SuiteReport last = SampleCases.suite();
+  private int nights;
+
+  /** Returns the exit code. */
+  private int night(CaseReport... cases) {
+    Triage.Result result =
+        Triage.classify(memory, SampleNights.report(++nights, quarantine, cases), Optional.empty());
+    memory = result.memory();
+    last = result.report();
+    return last.verdict().exitCode();
+  }
+
+  private FindingMatcher matcher(CaseReport... cases) {
+    return new FindingMatcher(memory, SampleNights.report(nights + 1, quarantine, cases));
+  }
+
+  private void accept(Occurrence finding) {
+    accept(new Quarantine.OneFinding(finding.key().fingerprint(), Optional.empty()));
+  }
+
+  private void accept(Quarantine.Target target) {
+    quarantine.add(new Quarantine(target, "storage", "#1", LocalDate.MAX, "n.yaml:9"));
+  }
+
+  private void assertWarnings(String... parts) {
+    List<String> warnings = last.findingSummary().warnings();
+    assertEquals(parts.length, warnings.size(), warnings::toString);
+    Stream.of(parts)
+        .forEach(it -> assertTrue(warnings.toString().contains(it), warnings::toString));
+  }
+
+  private TrackedFinding only() {
+    assertEquals(1, memory.findings().size());
+    return memory.findings().getFirst();
+  }
+
+  private static CaseReport[] often(Occurrence failure) {
+    return Stream.concat(Collections.nCopies(30, failed(failure)).stream(), Stream.of(passed(1)))
+        .toArray(CaseReport[]::new);
+  }
+
+  /** As version 0.5.0 would have taken it for a missing write. */
+  private static Occurrence formerlyMissing(String... faults) {
+    return seen(SKIPPED, faults).withFormerSignature(Optional.of(MISSING.signature()));
+  }
+
+  private static CaseReport inRenamedStore(Occurrence... failures) {
+    return SampleCases.report(SampleCases.real("kill", 1).withStoreName("renamed"), run(failures));
+  }
+
+  @Test
+  void does_not_count_in_the_one_night_in_which_the_rate_of_a_cause_rises() {
+    accept(GAP);
+    assertEquals(0, night(failed(GAP), passed(50)));
+
+    assertEquals(1, night(often(GAP)));
+    assertWarnings("far more often");
+    assertEquals(0, night(often(GAP)));
+    assertWarnings();
+  }
+
+  @Test
+  void of_a_crash_counts_at_any_rate() {
+    accept(seen(CRASH));
+    night(failed(seen(CRASH)), passed(50));
+
+    assertEquals(0, night(often(seen(CRASH))));
+  }
+
+  @Test
+  void ends_only_when_enough_replays_of_its_scenario_have_passed() {
+    accept(GAP);
+    night(failed(GAP));
+
+    assertTrue(matcher(replays(GAP, 3, run())).quarantineOf(GAP).isPresent());
+    assertTrue(
+        matcher(replays(GAP, 9, run()), replays(GAP, 1, run(GAP))).quarantineOf(GAP).isPresent());
+    assertFalse(
+        matcher(replays(GAP, 4, run()), replays(GAP, 1, run(seen(CRASH))))
+            .quarantineOf(GAP)
+            .isPresent());
+    assertEquals(1, night(replays(GAP, 4, run()), failed(GAP)));
+    assertWarnings("probably another bug");
+  }
+
+  @Test
+  void is_not_ended_by_replays_with_weaker_faults() {
+    accept(GAP);
+    night(failed(GAP));
+    CaseReport full = replays(GAP, 9, run());
+    SuiteCase weaker =
+        full.testCase()
+            .withReplay(Optional.of(new SuiteCase.Replay(GAP.key().fingerprint(), true)));
+
+    night(new CaseReport(weaker, full.status(), "", full.attempts()));
+
+    assertTrue(only().isOpen());
+    assertTrue(only().quarantine().isPresent());
+  }
+
+  @Test
+  void says_why_it_does_not_count_for_a_finding_that_has_returned() {
+    accept(seen(CRASH));
+    night(failed(shrunk(CRASH)));
+    night(replays(shrunk(CRASH), 4, run()));
+
+    assertEquals(1, night(failed(seen(CRASH))));
+    assertWarnings("was gone, so its quarantine does not count");
+  }
+
+  @Test
+  void of_cases_covers_no_finding_that_shows_in_another_case_too() {
+    accept(new Quarantine.Cases("*kill*"));
+
+    assertEquals(1, night(failed(GAP), SampleCases.report(SampleCases.real("pause", 1), run(GAP))));
+    assertEquals(Optional.empty(), only().quarantine());
+    assertFalse(matcher().acceptsFindings());
+  }
+
+  @Test
+  void of_a_cause_lists_the_bugs_that_it_may_hide_as_not_tested() {
+    accept(GAP);
+    accept(seen(CRASH));
+    Occurrence weak =
+        seen(new Symptom("raft-kv", MISSING.kind(), MISSING.signature().asWeak(), false));
+    night(failed(GAP, seen(CRASH), weak));
+
+    assertTrue(matcher().acceptsFindings());
+    assertEquals(
+        List.of(
+            "other bugs that show as '"
+                + Cause.Kind.SKIPPED.title()
+                + "': they would count as the quarantined "
+                + GAP.key().fingerprint()),
+        last.findingSummary().notTested("raft-kv"));
+    assertEquals(List.of(), last.findingSummary().notTested("other"));
+    assertEquals(
+        Optional.empty(),
+        last.findingSummary().findings().getFirst().quarantine(),
+        "accepted ones last");
+
+    accept(weak);
+    night(failed(weak));
+    assertEquals(List.of(weak.key().fingerprint()), last.findingSummary().weakQuarantines());
+  }
+
+  @Test
+  void of_the_last_release_covers_a_finding_only_if_each_failure_had_its_trigger() {
+    accept(shrunk(MISSING, "pause"));
+
+    assertEquals(1, night(failed(formerlyMissing("pause")), failed(formerlyMissing("kill"))));
+    assertEquals(Optional.empty(), only().quarantine());
+  }
+
+  @Test
+  void of_the_last_release_with_a_long_trigger_counts_only_with_its_stored_finding() {
+    String[] trigger = {"clock", "kill", "network", "pause"};
+    accept(shrunk(MISSING, trigger));
+    assertFalse(matcher().quarantineOf(formerlyMissing(trigger)).isPresent());
+
+    night(failed(shrunk(MISSING, trigger)));
+    assertTrue(matcher().quarantineOf(formerlyMissing(trigger)).isPresent());
+    assertFalse(matcher().quarantineOf(formerlyMissing("kill")).isPresent());
+  }
+
+  @Test
+  void of_the_last_release_hides_no_other_finding_with_the_same_symptom() {
+    accept(shrunk(MISSING, "pause"));
+    night(failed(shrunk(MISSING, "pause")));
+
+    assertEquals(1, night(failed(shrunk(MISSING, "kill")), passed(1)));
+  }
+
+  @Test
+  void suspects_the_known_trigger_if_the_run_had_it_and_else_all_its_faults() {
+    night(failed(GAP));
+    accept(shrunk(MISSING, "pause"));
+
+    assertEquals(List.of("kill"), matcher().suspectedGroups(seen(SKIPPED, "kill", "pause")));
+    assertEquals(
+        List.of("clock", "pause"), matcher().suspectedGroups(seen(SKIPPED, "clock", "pause")));
+    assertEquals(List.of("pause"), matcher().suspectedGroups(formerlyMissing("clock", "pause")));
+  }
+
+  @Test
+  void has_its_finding_shrunk_once_and_again_when_it_stops_counting() {
+    accept(GAP);
+    Occurrence unshrunk = seen(SKIPPED, "kill");
+    assertTrue(matcher().needsShrinking(unshrunk));
+    assertFalse(matcher(failed(GAP)).needsShrinking(unshrunk));
+
+    night(failed(unshrunk), failed(GAP), passed(50));
+    assertFalse(matcher().needsShrinking(unshrunk));
+    assertTrue(matcher(replays(GAP, 4, run())).needsShrinking(unshrunk));
+    assertTrue(matcher(often(unshrunk)).needsShrinking(unshrunk));
+  }
+
+  @Test
+  void keeps_the_rates_and_the_scenario_of_its_finding_up_to_date() {
+    accept(GAP);
+    night(failed(GAP));
+    Occurrence newer = shrunk(SKIPPED);
+
+    night(failed(newer), passed(3), replays(GAP, 2, run(seen(SKIPPED))), replays(GAP, 1, run()));
+
+    assertEquals(newer, only().sampleOccurrence());
+    assertEquals(new FailureRate(1, 4), only().history().nights().getLast().regularRuns());
+    assertEquals(new FailureRate(2, 3), only().history().nights().getLast().replays());
+    assertEquals(Map.of("led-after-diff", 6), memory.passedRuns().getLast().countsBySituation());
+    assertEquals(Optional.of("c1"), only().span().first().commit());
+  }
+
+  @Test
+  void outlasts_passes_with_another_workload() {
+    accept(GAP);
+    night(failed(seen(SKIPPED)), failed(seen(SKIPPED)));
+    CaseReport alike = passed(200);
+
+    night(
+        new CaseReport(
+            alike.testCase().with("workload", "queue"), alike.status(), "", alike.attempts()));
+    assertTrue(only().isOpen());
+    night(alike);
+    assertFalse(only().isOpen());
+  }
+
+  @Test
+  void gets_one_hint_if_its_store_is_no_longer_in_the_suite() {
+    accept(GAP);
+    night(failed(GAP));
+
+    night(inRenamedStore());
+    assertWarnings("belongs to the store 'raft-kv'");
+    night(inRenamedStore());
+    assertWarnings();
+  }
+
+  @Test
+  void does_not_follow_a_renamed_store_but_gets_a_hint() {
+    accept(GAP);
+    night(failed(GAP, seen(CRASH)));
+
+    assertEquals(
+        1,
+        night(
+            inRenamedStore(
+                seen(new Symptom("renamed", SKIPPED.kind(), SKIPPED.signature(), false)))));
+    assertWarnings("is like " + GAP.key().fingerprint());
+  }
+
+  @Test
+  void gets_a_hint_if_its_scenario_can_no_longer_run() {
+    accept(GAP);
+    night(failed(GAP, seen(CRASH)));
+
+    night(CaseReport.unavailable(replays(GAP, 1, run()).testCase(), "no such fault"), passed(1));
+
+    assertWarnings("cannot run: no such fault");
+  }
+
+  @Test
+  void of_the_last_release_ends_with_its_own_finding_only() {
+    Occurrence stored = shrunk(MISSING, "kill");
+    accept(stored);
+    night(failed(stored, shrunk(CRASH)));
+
+    night(replays(shrunk(CRASH), 4, run()));
+    assertTrue(matcher().quarantineOf(formerlyMissing("kill")).isPresent());
+    night(replays(stored, 4, run()));
+    assertFalse(matcher().quarantineOf(formerlyMissing("kill")).isPresent());
+  }
+
+  @Test
+  void of_a_former_fingerprint_counts_unless_that_is_from_before_shrinking() {
+    Occurrence stored = shrunk(MISSING, "kill");
+    night(failed(stored, GAP));
+    memory =
+        new FindingMemory(
+            memory.findings().stream()
+                .map(it ->
+                    new TrackedFinding(
+                        it.fingerprint(),
+                        Optional.of("1a2b3c4d"),
+                        it.sampleOccurrence(),
+                        it.span(),
+                        it.history(),
+                        it.quarantine()))
+                .toList(),
+            List.of());
+    accept(new Quarantine.OneFinding("1a2b3c4d", Optional.empty()));
+
+    assertTrue(matcher().quarantineOf(GAP).isPresent());
+    assertFalse(matcher().quarantineOf(stored).isPresent());
+  }
+}
