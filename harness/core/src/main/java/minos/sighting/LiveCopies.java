@@ -28,8 +28,7 @@ public final class LiveCopies {
     }
   }
 
-  /** Notes that a node has got any bytes from a peer. */
-  public synchronized void heard(String node, long nanos) {
+  synchronized void heard(String node, long nanos) {
     stateOf(node).lastHeardNanos = nanos;
   }
 

@@ -65,6 +65,13 @@ public final class SightingLog {
     isFollowing = true;
   }
 
+  /** Notes that a node has got any bytes from a peer. */
+  public void heard(String node, long nanos) {
+    if (isFollowing) {
+      copies.heard(node, nanos);
+    }
+  }
+
   public LiveCopies copies() {
     return copies;
   }

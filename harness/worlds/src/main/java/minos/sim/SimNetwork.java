@@ -97,7 +97,7 @@ final class SimNetwork {
 
   private void reportMarks(Packet packet) {
     if (encoder != null && sightings.isRecording()) {
-      sightings.copies().heard(packet.to, sightings.nanos());
+      sightings.heard(packet.to, sightings.nanos());
       MarkScanner.scan(
           encoder.apply(packet.message),
           mark -> sightings.received(sightings.nanos(), mark, packet.to, packet.from.name()));

@@ -1,6 +1,7 @@
 package minos.history.write;
 
 import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -26,9 +27,9 @@ public final class HistoryWriter implements AutoCloseable {
   /** Creates a writer that may hold whole lines back until {@link #flush}. */
   public HistoryWriter(Path file, boolean isBuffered) throws IOException {
     this.file = file;
-    OutputStream direct =
-        Files.newOutputStream(
-            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+    // Files gives the more exact errors, but its stream copies each line through a channel.
+    Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    OutputStream direct = new FileOutputStream(file.toFile(), /* append= */ true);
     this.out = isBuffered ? new BufferedOutputStream(direct) : direct;
   }
 

@@ -58,8 +58,8 @@ class WeakMomentsTest {
 
   @Test
   void include_a_read_only_if_its_node_heard_nothing_after_it_began() {
-    log.copies().heard("n1", 9);
-    log.copies().heard("n2", 11);
+    log.heard("n1", 9);
+    log.heard("n2", 11);
 
     succeed("read", null, "n1");
     succeed("read", null, "n2");

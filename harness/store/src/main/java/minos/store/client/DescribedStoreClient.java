@@ -133,6 +133,8 @@ public final class DescribedStoreClient implements Client {
     } else if (op.extra().containsKey(BALLAST) && !request.hasValueInJson()) {
       // The string of a background write (ballast) needs quotes only inside JSON.
       values.put("value", String.valueOf(op.value()));
+    } else if (op.value() == null || op.value() instanceof Long) {
+      values.put("value", String.valueOf(op.value()));
     } else {
       values.put("value", ClientProgramProtocol.toJson(op.value()));
     }

@@ -174,7 +174,9 @@ public final class RequestSender implements AutoCloseable {
       String url = call.url().fill(placeholders);
       Optional<String> body = call.body().map(it -> it.fill(placeholders));
       log.recordRequest(call.method(), url, body);
-      log.recordConditions(filledHeaders(call.headers(), placeholders));
+      if (!call.headers().isEmpty()) {
+        log.recordConditions(filledHeaders(call.headers(), placeholders));
+      }
       URI uri = URI.create(url);
       for (int hops = 0; ; hops++) {
         HttpClientPool.Response response =

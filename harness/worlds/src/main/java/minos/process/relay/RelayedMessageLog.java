@@ -62,17 +62,21 @@ final class RelayedMessageLog implements AutoCloseable {
   }
 
   /**
-   * The time for {@link #logMarks}. Take it before the delivery, since the receiver may act at
-   * once.
+   * Returns the time for {@link #logMarks}. Call it before the delivery, since the receiver may act
+   * at once.
    */
-  long runNanos() {
-    return sightings.nanos();
+  long beginDelivery(int source, int target) {
+    long nanos = sightings.nanos();
+    if (target >= 0 && source != target) {
+      sightings.heard(nodes.get(target), nanos);
+    }
+    return nanos;
   }
 
   /** Logs the marks in the next delivered bytes of a stream. */
   void logMarks(long nanos, int source, int target, MarkScanner stream, byte[] bytes) {
     if (source >= 0 && target >= 0 && source != target && sightings.isRecording()) {
-      sightings.copies().heard(nodes.get(target), nanos);
+
       stream.add(
           bytes, mark -> sightings.received(nanos, mark, nodes.get(target), nodes.get(source)));
     }

@@ -84,6 +84,9 @@ final class RelayedMessageNamer {
   private Optional<String> messageType(String text) {
     Matcher type = JSON_TYPE_FIELD.matcher(text);
     String jsonType = type.find() ? type.group(1) : "";
+    if (!hasSeenHttp && !jsonType.isEmpty() && text.startsWith("{")) {
+      return Optional.of(jsonType);
+    }
     Matcher request = HTTP_REQUEST.matcher(text);
     if (request.find()) {
       hasSeenHttp = true;

@@ -215,7 +215,7 @@ final class RelayedStream {
   /** Returns false if the receiver has closed the connection. */
   private boolean trySend(byte[] bytes) {
     try {
-      long nanos = log.runNanos();
+      long nanos = log.beginDelivery(from.node, to.node);
       to.socket.getOutputStream().write(bytes);
       // A FIN may mean closed or half-closed. Only the peer's reaction to this write tells which.
       boolean hasReceiverClosed = to.hasSentFin && SocketDiagnostics.isDisconnected(to.socket);
