@@ -93,6 +93,8 @@ public record OccurrenceShrinker(
             .map(FaultScript::withoutConflicts);
     Test scripted =
         test.with(test.faults().withScript(faults))
+            // A dense run may have gone on beyond its time.
+            .withTime(faults.map(it -> it.runTime(test.time())).orElse(test.time()))
             .withNodeChecks(occurrence.symptom().kind() == Finding.Kind.CRASH);
     Scenario scenario =
         Scenario.of(

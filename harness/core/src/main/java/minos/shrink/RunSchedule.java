@@ -112,6 +112,7 @@ public record RunSchedule(
             new FaultScript(
                 FaultScript.SHRUNK_SOURCE,
                 faults.stream()
+                    .map(it -> repeats ? it.withDamageAnywhere() : it)
                     .sorted(Comparator.comparingLong(FaultScript.Entry::startNanos))
                     .toList(),
                 repeats));

@@ -148,6 +148,17 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
           : this;
     }
 
+    /**
+     * Lets Minos choose the place of a damage again: in the next round, or after a fix, the
+     * recorded file may not exist.
+     */
+    public Entry withDamageAnywhere() {
+      return fault.type().damagesFile() && fault instanceof Fault.Resolved resolved
+          ? withFault(
+              Fault.onNodes(fault.type(), resolved.value().nodes().stream().sorted().toList()))
+          : this;
+    }
+
     /** Repeats a fault of an earlier run on the same targets; empty if it never took effect. */
     public static Optional<Entry> of(FaultRecord fault) {
       FaultValue value = fault.value();
