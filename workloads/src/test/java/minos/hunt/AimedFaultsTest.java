@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The gate's aimed faults")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class AimedFaultsTest {
-  /** Without its row in the table of rounds, each takes about 150 s on average. */
+  /** Random faults take about 150 s for each. */
   @ParameterizedTest
   @CsvSource({"CM03, 15", "RD11, 60"})
   void show_an_early_acknowledgement_and_a_lease_on_the_wall_clock(String flaw, int secondsMax)

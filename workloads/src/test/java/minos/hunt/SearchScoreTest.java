@@ -1,6 +1,7 @@
 package minos.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Prints the score of the search in docs/reference/benchmarks.md. */
+/**
+ * Prints the score of the search in docs/reference/benchmarks.md. While tuning, pass {@code
+ * -Drows=tuned}; other values of {@code -Dseed} show how much is chance.
+ */
 @Tag("nightly")
 @Tag("computing")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -38,11 +42,11 @@ class SearchScoreTest {
   private static final double CATCHES_MIN = 0.5;
 
   @ParameterizedTest(name = "{0}, {1} store")
-  @CsvSource({"tuned, fast, 999", "tuned, slow, 999", "held-out, fast, 999", "held-out, slow, 999"})
+  @CsvSource({"tuned, fast, 49", "tuned, slow, 91", "held-out, fast, 43", "held-out, slow, 77"})
   void show_flaws_no_later_than_before(String share, String store, double secondsMax)
       throws Exception {
     String row = share + " " + store;
-    org.junit.jupiter.api.Assumptions.assumeTrue(row.contains(System.getProperty("rows", "")));
+    assumeTrue(row.contains(System.getProperty("rows", "")));
     Map<String, Double> secondsByFlaw = new TreeMap<>();
 
     ParallelRuns.runInOrder(

@@ -100,9 +100,9 @@ class NightsBenchmarkTest {
             "%-27s %3d / %3d = %.2f, at most %d%n",
             row, it.getSum(), it.getCount(), it.getAverage(), it.getMax()));
     // These bounds only guard today's figures against getting worse.
-    assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.75);
-    assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3.2);
-    assertTrue(average(Row.FURTHER_RED_NIGHTS) <= 0.5);
+    assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.8);
+    assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3);
+    assertTrue(average(Row.FURTHER_RED_NIGHTS) <= 0.35);
     assertEquals(1, average(Row.GONE_IN_NEXT_SUITE));
   }
 
