@@ -90,7 +90,11 @@ public record OccurrenceShrinker(
     Optional<FaultScript> faults =
         RecordedFailure.schedule(recorded, system)
             .script(/* repeats= */ false)
-            .map(FaultScript::withoutConflicts);
+            .map(FaultScript::withoutConflicts)
+            .map(it ->
+                new FaultScript(
+                    it.source(),
+                    it.entries().stream().map(FaultScript.Entry::withDamageAnywhere).toList()));
     Test scripted =
         test.with(test.faults().withScript(faults))
             // A dense run may have gone on beyond its time.
