@@ -78,7 +78,7 @@ final class AimedRound {
    */
   List<RoundStep> losePowerAfterSkippedSync() {
     return onBareMajority(
-        AimedRound::connectedNodes,
+        AimedRound::leaderSide,
         () -> atCall(CallPoint.REPEATED_WRITE, CallPoint.Action.POWER_LOSS, AimedRound::anyHolder));
   }
 
@@ -88,7 +88,7 @@ final class AimedRound {
    */
   List<RoundStep> failWrite() {
     return onBareMajority(
-        AimedRound::connectedNodes,
+        AimedRound::leaderSide,
         () -> {
           RoundStep restart = atCall(NEXT_CALL, CallPoint.Action.FAIL, AimedRound::anyHolder);
           steps.sleepUpToMillis(HOLD_MILLIS);
@@ -192,7 +192,7 @@ final class AimedRound {
   }
 
   /** The leader with the largest minority of nodes that no fault affects. */
-  private static List<String> connectedNodes(DenseTargets now) {
+  private static List<String> leaderSide(DenseTargets now) {
     Set<String> struck =
         now.view().activeFaults().stream()
             .filter(it -> !it.fault().type().isNodePartition())
@@ -217,10 +217,13 @@ final class AimedRound {
         (now, type) -> RoundBuilder.changing(type, node.apply(now), new NodeChange.AtCall(point)));
   }
 
-  private static Fault setClockBack(DenseTargets now, FaultType type) {
+  static Fault setClockBack(DenseTargets now, FaultType type) {
     long failoverMillis = Duration.ofNanos(now.view().failoverNanos()).toMillis();
     return RoundBuilder.changing(
-        type, localReader(now), new NodeChange.Clock(new ClockSetting.Jump(-2 * failoverMillis)));
+        type,
+        localReader(now),
+        new NodeChange.Clock(
+            now.view().bounds().limit(new ClockSetting.Jump(-2 * failoverMillis))));
   }
 
   private static String localReader(DenseTargets now) {

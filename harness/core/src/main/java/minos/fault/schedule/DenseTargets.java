@@ -204,7 +204,8 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   /** Delays all packets, so that messages are often in flight, but elections still succeed. */
   Fault delayPackets(FaultType type, long electionNanos) {
     long maxNanos = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
-    long millis = Math.max(1, seed.between(maxNanos / 4, maxNanos) / 1_000_000);
+    long drawnMillis = seed.between(maxNanos / 4, maxNanos) / 1_000_000;
+    long millis = Math.max(1, view.bounds().limit(type.packetFault().orElseThrow(), drawnMillis));
     Map<String, Long> delays =
         roles.nodes(NodeRole::isFaultTarget).stream()
             .collect(Collectors.toMap(Function.identity(), node -> millis));

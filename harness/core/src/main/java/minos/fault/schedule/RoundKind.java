@@ -67,7 +67,6 @@ enum RoundKind {
           new Row(SOLO, always(), 6, 2),
           new Row(RANDOM_MOVES, always(), 25, 12),
           // What the score needs.
-
           new Row(TAKE_AWAY_COPIES, RoundConditions::hasSeenUnsyncedWrite, 60, 30),
           new Row(DAMAGE_HOLDER, always(), 20, 12),
           new Row(LOCAL_READER, RoundConditions::hasSeenLocalRead, 20, 12),

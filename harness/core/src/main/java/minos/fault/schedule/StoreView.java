@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import minos.cluster.FaultBounds;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
@@ -29,7 +30,19 @@ public record StoreView(
     Map<StoreEvent.Kind, SeenEvent> events,
     List<FaultRecord> activeFaults,
     long failoverNanos,
-    TestCoverage coverage) {
+    TestCoverage coverage,
+    FaultBounds bounds) {
+  /** Creates the view of a store that must survive faults of any size. */
+  public StoreView(
+      Roles roles,
+      Optional<String> leader,
+      Map<StoreEvent.Kind, SeenEvent> events,
+      List<FaultRecord> activeFaults,
+      long failoverNanos,
+      TestCoverage coverage) {
+    this(roles, leader, events, activeFaults, failoverNanos, coverage, FaultBounds.NONE);
+  }
+
   /** From this failover time on, a store is slow: only a few rounds of faults fit in a run. */
   public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Cluster;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.FamilyTrait;
@@ -54,6 +55,7 @@ final class FaultPacer {
   private final LeaderRecorder leaders;
   private final long failoverNanos;
   private final Roles roles;
+  private final FaultBounds bounds;
   private final List<NamedFaults> untestedKinds;
 
   /**
@@ -91,6 +93,7 @@ final class FaultPacer {
 
     this.skippedOpening = isStoreSlow() ? plan.faults().drawSkippedOpening() : OpeningCoverage.NONE;
     this.roles = cluster.roles();
+    this.bounds = cluster.faultBounds();
     this.schedule = plan.faults().schedule();
     this.untestedKinds = new ArrayList<>(plan.faults().kinds());
   }
@@ -162,7 +165,8 @@ final class FaultPacer {
         active,
         failoverNanos,
         new StoreView.TestCoverage(
-            List.copyOf(untestedKinds), opening, memory.situations(), testedByOtherRuns));
+            List.copyOf(untestedKinds), opening, memory.situations(), testedByOtherRuns),
+        bounds);
   }
 
   private boolean isStoreSlow() {

@@ -2,9 +2,20 @@ package minos.fault.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import minos.cluster.ClockSetting;
+import minos.cluster.FaultBounds;
+import minos.cluster.Roles;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
+import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +36,32 @@ class AimedRoundTest {
             "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
                 + " stop-partition"),
         samples("partition,error-at-call", 3, AimedRound::failWrite));
+  }
+
+  @Test
+  void keeps_clocks_and_delays_within_what_the_store_promises_to_survive() {
+    FaultBounds bounds =
+        new FaultBounds(Optional.of(Duration.ofMillis(250)), Optional.of(Duration.ofMillis(6)));
+    StoreView view =
+        new StoreView(
+            Roles.singleRole(List.of("n1")),
+            Optional.of("n1"),
+            Map.of(),
+            List.of(),
+            Duration.ofSeconds(3).toNanos(),
+            StoreView.TestCoverage.EMPTY,
+            bounds);
+
+    DenseTargets targets = new DenseTargets(view.roles(), List.of(), view, new Seed(1));
+
+    Fault fault = AimedRound.setClockBack(targets, BuiltInFaultType.CLOCK_JUMP);
+    Fault delay = targets.delayPackets(BuiltInFaultType.PACKETS_DELAY, view.failoverNanos());
+
+    assertEquals(
+        Map.of("n1", new NodeChange.Clock(new ClockSetting.Jump(-250))),
+        ((Fault.Resolved) fault).value().changes());
+    assertEquals(
+        new FaultValue.PacketFaultAmounts(Map.of("n1", 5L)), ((Fault.Resolved) delay).value());
   }
 
   @Test
