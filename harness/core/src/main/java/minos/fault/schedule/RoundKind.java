@@ -64,20 +64,20 @@ enum RoundKind {
           new Row(SYSTEM_CALLS, RoundConditions::lacksOnlySyscallFaults, FIRST, FIRST),
           new Row(SYSTEM_CALLS, RoundConditions::lacksSyscallFaults, 20, FIRST),
           new Row(SOLO, RoundConditions::lacksSoloFault, 20, 6),
-          new Row(SOLO, always(), 6, 2),
-          new Row(RANDOM_MOVES, always(), 25, 12),
+          new Row(SOLO, always -> true, 6, 2),
+          new Row(RANDOM_MOVES, always -> true, 25, 12),
           // What the score needs.
           new Row(TAKE_AWAY_COPIES, RoundConditions::hasSeenUnsyncedWrite, 60, 30),
-          new Row(DAMAGE_HOLDER, always(), 20, 12),
+          new Row(DAMAGE_HOLDER, always -> true, 20, 12),
           new Row(LOCAL_READER, RoundConditions::hasSeenLocalRead, 20, 12),
           // What bugs in real servers need.
           new Row(SKIPPED_SYNC, RoundConditions::hasBallast, 40, 6),
-          new Row(FAILED_WRITE, always(), 15, 6),
-          new Row(FORMER_LEADER, always(), 25, 0),
-          new Row(SUCCESSION, always(), 15, 20),
+          new Row(FAILED_WRITE, always -> true, 15, 6),
+          new Row(FORMER_LEADER, always -> true, 25, 0),
+          new Row(SUCCESSION, always -> true, 15, 20),
           new Row(CATCH_UP, RoundConditions::hasTestedRequiredFaults, 0, 30),
           new Row(OUTAGE, RoundConditions::hasTestedRequiredFaults, 6, 30),
-          new Row(SYSTEM_CALLS, always(), 5, 2),
+          new Row(SYSTEM_CALLS, always -> true, 5, 2),
           new Row(SYSTEM_CALLS, RoundConditions::hasBallast, 20, 5),
           new Row(SYSTEM_CALLS, RoundConditions::isSingleServer, 100, 50),
           new Row(INTERRUPTED_ACTION, RoundConditions::hasBallast, 40, 12));
@@ -91,10 +91,6 @@ enum RoundKind {
       Predicate<DenseRoundChooser> isPossible, Function<DenseRoundChooser, List<RoundStep>> steps) {
     this.isPossible = isPossible;
     this.steps = steps;
-  }
-
-  private static Predicate<RoundConditions> always() {
-    return any -> true;
   }
 
   /** Draws one of the kinds that the store and the selected faults allow. */
