@@ -177,6 +177,9 @@ record MissedWriteCause(
    * The first election of a node that the write had not reached, or that had lost it before a sync.
    */
   Optional<Leaders.Change> leaderWithoutIt() {
+    if (run.nodes().size() == 1) {
+      return Optional.empty(); // no other node could have won
+    }
     return Stream.concat(laterElections().stream(), lateElection().stream())
         .filter(it ->
             lacked(it.node(), it.nanos())

@@ -188,6 +188,17 @@ class CauseStepsTest {
   }
 
   @Test
+  void blames_no_election_if_a_single_node_restarts_without_it() {
+    RunSketch run =
+        RunSketch.watched(
+                "1 n1 leads; 2-4 n1 write 1; 3 n1 FILE_SYNC 0; 6-7 n1 kill; 8 n1 leads; 10 n1 read"
+                    + " nil !")
+            .onOneNode();
+
+    assertEquals(Cause.Kind.RESTARTED_WITHOUT_IT, run.cause().kind());
+  }
+
+  @Test
   void has_no_election_on_a_single_node() {
     RunSketch run = RunSketch.of("1 n1 write 1; 2 n1 leads; 3 n1 read nil !").onOneNode();
 
