@@ -174,9 +174,7 @@ public final class RequestSender implements AutoCloseable {
       String url = call.url().fill(placeholders);
       Optional<String> body = call.body().map(it -> it.fill(placeholders));
       log.recordRequest(call.method(), url, body);
-      if (!call.headers().isEmpty()) {
-        log.recordConditions(filledHeaders(call.headers(), placeholders));
-      }
+      log.recordConditions(filledHeaders(call.headers(), placeholders));
       URI uri = URI.create(url);
       for (int hops = 0; ; hops++) {
         HttpClientPool.Response response =
