@@ -52,6 +52,7 @@ public record SuiteCase(
   static final String VAR = "var";
   static final String SWARM = "swarm";
   static final String SIMULATED = "sim";
+  private static final Pattern GALLERY_SCRIPT = Pattern.compile("stores/[^/]+/bug-\\w+\\.json$");
 
   /** Large enough that an attempt rarely gets the seed of another case. */
   private static final long ATTEMPT_SEED_STEP = 1000;
@@ -183,12 +184,12 @@ public record SuiteCase(
 
   /**
    * Whether the case must find a known bug of its store, and no other bug. The system of such a
-   * case has a version, as in {@code nats@2.9.10}. A script may provoke another of its bugs.
+   * case has a version, as in {@code nats@2.9.10}. A script of the gallery stands for its own bug.
    */
   boolean expectsKnownBug() {
     return expectation == Expectation.INVALID
         && option(SYSTEM).contains("@")
-        && !options.containsKey(RunOptions.FAULT_SCRIPT.name());
+        && !GALLERY_SCRIPT.matcher(options.getOrDefault(RunOptions.FAULT_SCRIPT.name(), "")).find();
   }
 
   /** Returns {@code <suite>.<system>.<workload>}, the {@code classname} in {@code suite.json}. */
