@@ -230,6 +230,14 @@ class QuarantineLimitsTest {
   }
 
   @Test
+  void suspects_restarts_for_a_crash_if_its_run_had_any() {
+    accept(seen(CRASH));
+
+    assertEquals(List.of("kill"), matcher().suspectedGroups(seen(CRASH, "kill", "pause")));
+    assertEquals(List.of("pause"), matcher().suspectedGroups(seen(CRASH, "pause")));
+  }
+
+  @Test
   void has_its_finding_shrunk_once_and_again_when_it_stops_counting() {
     accept(GAP);
     Occurrence unshrunk = seen(SKIPPED, "kill");
