@@ -29,6 +29,9 @@ public record CallPoint(
    */
   public static final String REPEATED_WRITE = "write after write";
 
+  /** This kind matches a write to any file. */
+  public static final String NEXT_WRITE = "next write";
+
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(

@@ -90,7 +90,8 @@ final class AimedRound {
     return onBareMajority(
         AimedRound::leaderSide,
         () -> {
-          RoundStep restart = atCall(NEXT_CALL, CallPoint.Action.FAIL, AimedRound::anyHolder);
+          RoundStep restart =
+              atCall(CallPoint.NEXT_WRITE, CallPoint.Action.FAIL, AimedRound::anyHolder);
           steps.sleepUpToMillis(HOLD_MILLIS);
           return restart;
         });

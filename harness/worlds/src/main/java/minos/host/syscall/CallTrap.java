@@ -109,15 +109,16 @@ final class CallTrap {
   }
 
   private void recordCall(String kind) {
-    if (canHit(kind)) {
-      callCount++;
-    }
+    callCount++;
     seenKinds.add(kind);
     wasIdle |= sinceTrapSet.nanos() - lastCallNanos > IDLE_NANOS;
     lastCallNanos = sinceTrapSet.nanos();
   }
 
   private boolean shouldTrigger(String kind) {
+    if (target.kind().equals(CallPoint.NEXT_WRITE)) {
+      return kind.startsWith("write ");
+    }
     if (target.kind().equals(CallPoint.REPEATED_WRITE)) {
       return kind.startsWith("write ") && kind.endsWith(" after write");
     }
@@ -135,15 +136,11 @@ final class CallTrap {
     if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
     }
-    if (!canHit(kind)) {
+    if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
       return false;
     }
     double probability = pickProbability(kind);
     return random.nextDouble() < probability;
-  }
-
-  private boolean canHit(String kind) {
-    return target.action() != CallPoint.Action.FAIL || NEEDS_SPACE.matcher(kind).lookingAt();
   }
 
   private double pickProbability(String kind) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
@@ -139,6 +140,24 @@ class CallTrapTest {
 
     assertEquals("fsync wal", trap.triggered.join().point().kind());
     assertEquals(new SyscallStatistics().summary(), statistics.summary());
+  }
+
+  @Test
+  void picks_the_next_write_a_repeated_write_or_a_call_by_its_number() {
+    assertEquals("write wal after fsync", firstHeld(CallPoint.NEXT_WRITE));
+    assertEquals("write wal after write", firstHeld(CallPoint.REPEATED_WRITE));
+    assertEquals("write wal after fsync", firstHeld("call number 2"));
+  }
+
+  private static String firstHeld(String kind) {
+    CallTrap trap =
+        new CallTrap(
+            CallPoint.parse("before '" + kind + "'; hold 0 ms; fail").orElseThrow(),
+            new SyscallStatistics());
+    return Stream.of("fsync wal after write", "write wal after fsync", "write wal after write")
+        .filter(it -> trap.tryHold(1, Optional.of(it), "wal", () -> {}, () -> {}))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static CallTrap armedStall(int seed) {
