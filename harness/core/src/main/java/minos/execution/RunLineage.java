@@ -17,13 +17,14 @@ import minos.history.History;
 import minos.history.Operation;
 import minos.json.JsonTrees;
 import minos.lineage.Leaders;
-import minos.lineage.LineageFinder;
+import minos.lineage.RunCauses;
 import minos.lineage.RunFacts;
 import minos.lineage.Sight;
 import minos.outcome.Cause;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
+import minos.outcome.Symptoms;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
@@ -88,12 +89,19 @@ final class RunLineage {
   }
 
   Outcome explainedOutcome() {
-    Optional<Cause> cause = LineageFinder.causeOfFirst(counterexamples(), facts, sight);
+    RunCauses causes = new RunCauses(facts, sight);
+    Optional<Cause> cause = causes.ofFirst(counterexamples().toList());
     UnaryOperator<Finding> withCause = finding -> cause.map(finding::with).orElse(finding);
+    List<Finding> further =
+        causes.recurring(Verdicts.counterexamples(outcome.historyVerdict()).toList()).stream()
+            .filter(it -> it.cause().kind() != cause.orElseThrow().kind())
+            .map(it -> Symptoms.findingOf(it.counterexample(), facts.history()).with(it.cause()))
+            .toList();
     return outcome
         .mapFindings(RunCheck.HISTORY, withCause)
         .mapFindings(RunCheck.BALLAST, withCause)
-        .mapFindings(RunCheck.NODES, this::withLastCalls);
+        .mapFindings(RunCheck.NODES, this::withLastCalls)
+        .withFindings(further);
   }
 
   Optional<Coverage.SyncedWrites> syncedWrites() {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.fault.FaultRecord;
@@ -20,10 +19,8 @@ import minos.outcome.Cause.Step;
 import minos.sighting.MarkSighting;
 import minos.sighting.MarkSighting.Kind;
 
-/** Finds the cause of a run's first contradiction. Later ones are often only its consequences. */
-public final class LineageFinder {
-  /** Each attempt reads all sightings. */
-  private static final int EXPLAINED_MAX = 5;
+/** Finds the cause of one contradiction. */
+final class LineageFinder {
 
   private final RunFacts run;
   private final Sight sight;
@@ -41,36 +38,8 @@ public final class LineageFinder {
     this.role = AnsweringRole.of(wrong, leaders, run);
   }
 
-  public static Optional<Cause> causeOfFirst(
-      Stream<Counterexample> counterexamples, RunFacts run, Sight sight) {
-    List<Counterexample> inGivenOrder = counterexamples.toList();
-    List<Counterexample> all =
-        inGivenOrder.stream()
-            .sorted(Comparator.comparingLong(it -> MissingWrite.end(it.refused())))
-            .toList();
-    Function<Counterexample, Cause> explainer =
-        it -> new LineageFinder(run, sight, it.refused()).explain(it);
-    Optional<Cause> first =
-        all.stream().findFirst().map(it -> explainWithLater(it, all, explainer));
-    // Reports show the smallest contradiction, so its write is the better example of the same
-    // cause.
-    return inGivenOrder.stream()
-        .min(Comparator.comparingInt(it -> it.core().size()))
-        .map(explainer)
-        .filter(it -> it.kind() == first.orElseThrow().kind())
-        .or(() -> first);
-  }
-
-  /** If the first contradiction names no write to follow, a later one with the same anomaly may. */
-  private static Cause explainWithLater(
-      Counterexample first, List<Counterexample> all, Function<Counterexample, Cause> explainer) {
-    return all.stream()
-        .filter(it -> it.certificate().anomalyName().equals(first.certificate().anomalyName()))
-        .limit(EXPLAINED_MAX)
-        .map(explainer)
-        .filter(it -> it.kind() != Cause.Kind.UNEXPLAINED || !it.subject().isEmpty())
-        .findFirst()
-        .orElseGet(() -> explainer.apply(first));
+  static Cause causeOf(Counterexample counterexample, RunFacts run, Sight sight) {
+    return new LineageFinder(run, sight, counterexample.refused()).explain(counterexample);
   }
 
   private Cause explain(Counterexample counterexample) {

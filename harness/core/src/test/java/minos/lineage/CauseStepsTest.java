@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import minos.check.Counterexample;
 import minos.outcome.Cause;
 import minos.outcome.Cause.Station;
 import minos.sighting.MarkSighting.Kind;
@@ -203,27 +201,5 @@ class CauseStepsTest {
     RunSketch run = RunSketch.of("1 n1 write 1; 2 n1 leads; 3 n1 read nil !").onOneNode();
 
     assertEquals("n1 acknowledged, n1 answered", events(run.cause()));
-  }
-
-  @Test
-  void is_that_of_the_first_contradiction_unless_a_smaller_one_has_the_same_class() {
-    String first = "1 n1 write 1; 2 n1 write 2; 3 n1 read nil !";
-
-    assertEquals(
-        "write 2 of key x", subjectOf(first, "5 n1 write 3 on-y fail; 6 n1 read 3 on-y !"));
-    assertEquals("write 3 of key y", subjectOf(first, "5 n1 write 3 on-y; 6 n1 read nil on-y !"));
-  }
-
-  @Test
-  void is_that_of_a_later_contradiction_if_the_first_names_no_write() {
-    assertEquals(
-        "write 3 of key y", subjectOf("1 n1 read 7 !", "5 n1 write 3 on-y; 6 n1 read nil on-y !"));
-  }
-
-  private static String subjectOf(String first, String later) {
-    RunSketch run = RunSketch.of(first, later);
-    Stream<Counterexample> both =
-        Stream.of(later, first).map(it -> RunSketch.of(it).counterexample());
-    return LineageFinder.causeOfFirst(both, run.facts(), run.sight()).orElseThrow().subject();
   }
 }

@@ -216,7 +216,8 @@ class LineageFinderTest {
     Verdict verdict =
         new Linearizability(new CasRegister())
             .check(history, new Budget(Duration.ofHours(1), () -> 0L));
-    return LineageFinder.causeOfFirst(Verdicts.counterexamples(verdict), run, new Sight(run))
+    return new RunCauses(run, new Sight(run))
+        .ofFirst(Verdicts.counterexamples(verdict).toList())
         .orElseThrow();
   }
 }

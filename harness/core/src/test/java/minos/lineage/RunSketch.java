@@ -175,6 +175,6 @@ final class RunSketch {
   }
 
   Cause cause() {
-    return LineageFinder.causeOfFirst(Stream.of(counterexample()), facts(), sight()).orElseThrow();
+    return LineageFinder.causeOf(counterexample(), facts(), sight());
   }
 }

@@ -1,0 +1,103 @@
+package minos.lineage;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minos.check.Counterexample;
+import minos.outcome.Cause;
+
+/**
+ * Chooses the causes that stand for a run. Most contradictions after the first are its
+ * consequences, but some come from another bug.
+ */
+public final class RunCauses {
+  /** Each explanation reads all sightings, so only some contradictions get one. */
+  private static final int NEAR_FIRST_MAX = 5;
+
+  private static final int SAMPLE_MAX = 30;
+
+  /** Wrong answers within this time mostly follow from the same event. */
+  private static final long SAME_EVENT_NANOS = 1_000_000_000;
+
+  private final RunFacts run;
+  private final Sight sight;
+  private final IdentityHashMap<Counterexample, Cause> causes = new IdentityHashMap<>();
+
+  /** A contradiction with its own cause. */
+  public record Explained(Counterexample counterexample, Cause cause) {}
+
+  public RunCauses(RunFacts run, Sight sight) {
+    this.run = run;
+    this.sight = sight;
+  }
+
+  /** The cause of the first contradiction. */
+  public Optional<Cause> ofFirst(List<Counterexample> counterexamples) {
+    if (counterexamples.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Counterexample> all = inTimeOrder(counterexamples);
+    Cause first = brokenRuleNearFirst(all).orElseGet(() -> firstWithWrite(all));
+    // Reports show the smallest contradiction, so its write is the better example.
+    Cause ofSmallest =
+        explain(Collections.min(counterexamples, Comparator.comparingInt(it -> it.core().size())));
+    return Optional.of(ofSmallest.kind() == first.kind() ? ofSmallest : first);
+  }
+
+  /**
+   * One example of each rule that several contradictions show as broken. Without these, a bug that
+   * strikes early in every run would hide all others.
+   */
+  public List<Explained> recurring(List<Counterexample> counterexamples) {
+    List<Counterexample> all = inTimeOrder(counterexamples);
+    int size = Math.min(all.size(), SAMPLE_MAX);
+    Map<Cause.Kind, List<Explained>> byKind =
+        IntStream.range(0, size)
+            .mapToObj(index -> all.get(index * all.size() / size))
+            .map(it -> new Explained(it, explain(it)))
+            .filter(it -> it.cause().kind().namesBrokenRule())
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.cause().kind(), LinkedHashMap::new, Collectors.toList()));
+    return byKind.values().stream().filter(it -> it.size() > 1).map(List::getFirst).toList();
+  }
+
+  private Optional<Cause> brokenRuleNearFirst(List<Counterexample> all) {
+    return all.stream()
+        .limit(NEAR_FIRST_MAX)
+        .filter(it -> nanosOf(it) - nanosOf(all.getFirst()) <= SAME_EVENT_NANOS)
+        .map(this::explain)
+        .filter(it -> it.kind().namesBrokenRule())
+        .findFirst();
+  }
+
+  /** If the first contradiction names no write to follow, a later one with the same anomaly may. */
+  private Cause firstWithWrite(List<Counterexample> all) {
+    String anomaly = all.getFirst().certificate().anomalyName();
+    return all.stream()
+        .filter(it -> it.certificate().anomalyName().equals(anomaly))
+        .limit(NEAR_FIRST_MAX)
+        .map(this::explain)
+        .filter(it -> it.kind() != Cause.Kind.UNEXPLAINED || !it.subject().isEmpty())
+        .findFirst()
+        .orElseGet(() -> explain(all.getFirst()));
+  }
+
+  private Cause explain(Counterexample counterexample) {
+    return causes.computeIfAbsent(counterexample, it -> LineageFinder.causeOf(it, run, sight));
+  }
+
+  private static List<Counterexample> inTimeOrder(List<Counterexample> counterexamples) {
+    return counterexamples.stream().sorted(Comparator.comparingLong(RunCauses::nanosOf)).toList();
+  }
+
+  private static long nanosOf(Counterexample counterexample) {
+    return MissingWrite.end(counterexample.refused());
+  }
+}

@@ -1,0 +1,76 @@
+package minos.lineage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minos.check.Counterexample;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The causes of a run")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+class RunCausesTest {
+  private static final String MISSED = "1 n1 write 1; 2 n1 write 2; 3 n1 read nil !";
+  private static final String MISSED_LATER = "5 n1 write 3 on-y; 6 n1 read nil on-y !";
+
+  @Test
+  void begin_with_the_first_contradiction_unless_a_smaller_one_has_the_same_class() {
+    assertEquals("write 2 of key x", firstOf(refused(6), MISSED));
+    assertEquals("write 3 of key y", firstOf(MISSED_LATER, MISSED));
+  }
+
+  @Test
+  void begin_with_a_later_contradiction_if_the_first_names_no_write() {
+    assertEquals("write 3 of key y", firstOf(MISSED_LATER, "1 n1 read 7 !"));
+  }
+
+  @Test
+  void prefer_a_broken_rule_within_a_second_of_the_first_contradiction() {
+    assertEquals("write 4 of key y", firstOf(MISSED, refused(4)));
+    assertEquals("write 2 of key x", firstOf(MISSED, refused(5)));
+  }
+
+  @Test
+  void include_a_later_one_only_if_it_recurs_and_names_a_broken_rule() {
+    assertEquals(List.of("write 7 of key y"), recurringOf(MISSED, refused(9), refused(7)));
+    assertEquals(List.of(), recurringOf(MISSED, refused(7)));
+    assertEquals(List.of(), recurringOf(MISSED, MISSED_LATER));
+  }
+
+  @Test
+  void come_from_the_whole_run_if_it_has_many_contradictions() {
+    String[] all =
+        IntStream.range(0, 100)
+            .mapToObj(it -> it < 90 ? MISSED : refused(it))
+            .toArray(String[]::new);
+
+    assertEquals(List.of("write 90 of key y"), recurringOf(all));
+  }
+
+  private static String refused(int second) {
+    return "%1$d n1 write %2$d on-y fail; %2$d n1 read %2$d on-y !".formatted(second - 1, second);
+  }
+
+  private static String firstOf(String... contradictions) {
+    return causes(contradictions).ofFirst(examples(contradictions)).orElseThrow().subject();
+  }
+
+  private static List<String> recurringOf(String... contradictions) {
+    return causes(contradictions).recurring(examples(contradictions)).stream()
+        .map(it -> it.cause().subject())
+        .toList();
+  }
+
+  private static RunCauses causes(String... contradictions) {
+    RunSketch run = RunSketch.of(contradictions);
+    return new RunCauses(run.facts(), run.sight());
+  }
+
+  private static List<Counterexample> examples(String... contradictions) {
+    return Stream.of(contradictions).map(it -> RunSketch.of(it).counterexample()).toList();
+  }
+}
