@@ -33,13 +33,24 @@ final class CaseTimes {
         : budget.allowsCase(end, symptomsToShrink.size());
   }
 
-  /** The waiting cases that a run of this one should replace by running longer. */
-  List<Integer> casesToReplace(SuiteCase testCase, Stream<Integer> waiting, Duration elapsed) {
-    int count = longerRuns.countOfCasesToReplace(testCase);
+  /**
+   * The waiting cases that a run of this one should replace by running longer. It takes no more
+   * than its share, or it would still run when all others have ended.
+   *
+   * @param parallel the number of runs at a time, including this one
+   */
+  List<Integer> casesToReplace(
+      SuiteCase testCase, Stream<Integer> waiting, int parallel, Duration elapsed) {
+    int wanted = longerRuns.countOfCasesToReplace(testCase);
+    if (wanted == 0) {
+      return List.of();
+    }
+    List<Integer> candidates = waiting.toList();
+    int count = Math.min(wanted, candidates.size() / parallel);
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count), elapsed)) {
       count--;
     }
-    return waiting
+    return candidates.stream()
         .filter(other -> longerRuns.canReplace(testCase, config.cases().get(other)))
         .limit(count)
         .toList();

@@ -48,6 +48,7 @@ public final class SuiteScheduler {
   private final List<SuiteEffect> effects = new ArrayList<>();
   private Duration elapsed = Duration.ZERO;
   private int expiredGracePeriods;
+  private int parallelMax;
   private @Nullable String stopReason;
 
   public SuiteScheduler(SuiteConfig config, SuiteHost host) {
@@ -151,8 +152,10 @@ public final class SuiteScheduler {
   private void start(int index) {
     Stream<Integer> waiting =
         pending.stream()
-            .filter(other -> attempts.attempts(other).isEmpty() && !isBeingReplaced(other));
-    List<Integer> replaced = times.casesToReplace(caseAt(index), waiting, elapsed);
+            .filter(other -> attempts.attempts(other).isEmpty() && !isBeingReplaced(other))
+            .filter(other -> host.whyUnavailable(caseAt(other)).isEmpty());
+    parallelMax = Math.max(parallelMax, active.size() + 1);
+    List<Integer> replaced = times.casesToReplace(caseAt(index), waiting, parallelMax, elapsed);
     List<CaseRunResult> earlier = List.copyOf(attempts.attempts(index));
     ScheduledRun run =
         new ScheduledRun(

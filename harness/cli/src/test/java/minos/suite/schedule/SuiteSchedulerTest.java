@@ -2,7 +2,6 @@ package minos.suite.schedule;
 
 import static minos.suite.SampleCases.real;
 import static minos.suite.SampleCases.simulated;
-import static minos.suite.triage.SampleNights.CRASH;
 import static minos.suite.triage.SampleNights.MISSING;
 import static minos.suite.triage.SampleNights.run;
 import static minos.suite.triage.SampleNights.seen;
@@ -10,28 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.time.Duration;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import minos.quarantine.Quarantine;
-import minos.suite.CaseReport;
-import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.CaseStatus;
 import minos.suite.RequiredCases;
 import minos.suite.SampleCases;
-import minos.suite.Suite;
 import minos.suite.SuiteCase;
-import minos.suite.finding.FindingMemory;
-import minos.suite.finding.Occurrence;
-import minos.suite.report.AttemptJson;
 import minos.suite.schedule.SuiteEffect.EndRuns;
-import minos.suite.triage.FindingMatcher;
-import minos.suite.triage.SampleNights;
-import minos.suite.triage.Triage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -41,132 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The scheduler of a suite")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class SuiteSchedulerTest {
-  private static final Occurrence BUG = seen(CRASH, "kill");
-  private static final CaseRunResult UNKNOWN = SampleCases.attempt(Ending.UNKNOWN, "slow");
-  private static final CaseRunResult CRASHED = UNKNOWN.with(run(BUG).finding().orElseThrow());
-
-  private final List<Quarantine> quarantine = new ArrayList<>();
-  private final List<ScheduledRun> active = new ArrayList<>();
-  private final List<SuiteEffect> effects = new ArrayList<>();
-  private final List<AttemptJson.Line> saved = new ArrayList<>();
-  private FindingMemory memory = FindingMemory.EMPTY;
-  private RequiredCases required = RequiredCases.ALL;
-  private Optional<Duration> budget = Optional.empty();
-  private boolean failsFast;
-  private boolean shrinks;
-  private int room = 1;
-  private int seconds;
-  private SuiteScheduler scheduler = scheduler();
-
-  private record Host(int room) implements SuiteHost {
-    @Override
-    public Optional<String> whyUnavailable(SuiteCase testCase) {
-      return Optional.of("no engine").filter(any -> testCase.name().startsWith("absent"));
-    }
-
-    @Override
-    public boolean hasRoomFor(SuiteCase testCase, List<SuiteCase> running) {
-      return running.size() < room;
-    }
-  }
-
-  private SuiteScheduler scheduler(SuiteCase... cases) {
-    var suite =
-        new Suite(
-            "nightly",
-            List.of(),
-            List.of(),
-            budget,
-            required,
-            /* retries= */ 1,
-            Suite.Tolerance.DEFAULT,
-            List.of(),
-            false,
-            false);
-    var matcher = new FindingMatcher(memory, SampleNights.report(2, quarantine));
-    return new SuiteScheduler(
-        new SuiteConfig(
-            suite, List.of(cases), budget, /* parallel= */ 2, failsFast, shrinks, matcher),
-        new Host(room));
-  }
-
-  private void start(SuiteCase... cases) {
-    active.clear();
-    scheduler = scheduler(cases);
-    step(new SuiteEvent.Resumed(List.copyOf(saved)));
-  }
-
-  private List<SuiteEffect> step(SuiteEvent event) {
-    List<SuiteEffect> next = scheduler.step(event, Duration.ofSeconds(seconds));
-    for (SuiteEffect effect : next) {
-      if (effect instanceof SuiteEffect.Start start) {
-        active.add(start.run());
-      } else if (effect instanceof SuiteEffect.Save save) {
-        saved.add(save.attempt());
-      }
-    }
-    effects.addAll(next);
-    assertEquals(active.isEmpty(), scheduler.isDone());
-    return next;
-  }
-
-  private List<SuiteEffect> tick(int second) {
-    seconds = second;
-    return step(new SuiteEvent.Tick());
-  }
-
-  /** Ends the oldest active run, once for each result. */
-  private void end(CaseRunResult... results) {
-    for (CaseRunResult result : results) {
-      step(new SuiteEvent.RunEnded(active.removeFirst(), result));
-    }
-  }
-
-  private void assertActive(Integer... indices) {
-    assertEquals(List.of(indices), active.stream().map(ScheduledRun::index).toList());
-  }
-
-  private void assertEnded(CaseStatus... statuses) {
-    assertActive();
-    assertEquals(List.of(statuses), scheduler.allCases().stream().map(CaseReport::status).toList());
-  }
-
-  private void acceptBug() {
-    quarantine.add(
-        new Quarantine(
-            new Quarantine.OneFinding(BUG.key().fingerprint(), Optional.empty()),
-            "storage",
-            "#1",
-            LocalDate.MAX,
-            "n.yaml:9"));
-  }
-
-  private SuiteCase replay(int runs) {
-    memory =
-        Triage.classify(
-                FindingMemory.EMPTY,
-                SampleNights.report(1, List.of(), SampleNights.failed(BUG)),
-                Optional.empty())
-            .memory();
-    return SampleNights.replays(BUG, 1, run()).testCase().withValidRunLimit(runs);
-  }
-
-  private static CaseRunResult taking(int wallSeconds, CaseRunResult run) {
-    var times =
-        new CaseRunResult.Times(SampleCases.NIGHT, Duration.ofSeconds(wallSeconds), Duration.ZERO);
-    return new CaseRunResult(
-        run.ending(),
-        run.reasons(),
-        run.command(),
-        run.folder(),
-        run.finding(),
-        run.knossosOpinion(),
-        times,
-        run.metrics(),
-        run.notTested());
-  }
-
+class SuiteSchedulerTest extends SchedulerFixture {
   @Test
   void starts_replays_first_and_then_the_cases_that_must_run() {
     room = 3;
@@ -337,6 +199,23 @@ class SuiteSchedulerTest {
     end(SampleCases.attempt(ending));
     assertEquals(merged, scheduler.allCases().get(3).status());
     assertEquals("too little of the budget was left", scheduler.allCases().getLast().reason());
+  }
+
+  @Test
+  void merges_no_more_cases_into_a_run_than_its_share() {
+    required = new RequiredCases(0, List.of());
+    room = 2;
+    start(
+        IntStream.range(0, 9)
+            .mapToObj(it ->
+                real(it < 6 ? "a" : "absent", 1)
+                    .with("fault-schedule", "dense")
+                    .with("seed", "" + it))
+            .toArray(SuiteCase[]::new));
+
+    end(taking(60, run()));
+
+    assertEquals(List.of(3), active.getLast().replacedCases());
   }
 
   @Test
