@@ -33,6 +33,9 @@ final class RealTimeCapacity {
    */
   private static final int SLOW_START_SAMPLES = 5;
 
+  /** After this time, other work may have begun on the machine, so the room is measured again. */
+  private static final long ROOM_LIFETIME_NANOS = 120_000_000_000L;
+
   private final OptionalInt fixedLimit;
   private final DoubleSupplier cpuLoad;
   private final LongSupplier clock;
@@ -40,6 +43,10 @@ final class RealTimeCapacity {
   private boolean wasSteadyAtLastSample;
   private int samplesDuringStartup;
   private boolean hasStartedQuickly;
+  private Room room = new Room(/* store= */ "", /* runs= */ 0, /* measuredNanos= */ 0);
+
+  /** How many runs of a store the machine had room for. */
+  private record Room(String store, int runs, long measuredNanos) {}
 
   /**
    * Creates a fixed or load-based limit.
@@ -67,11 +74,11 @@ final class RealTimeCapacity {
    * @param isSteady whether the stores of all running cases have started
    * @param canShare whether the running cases and the new case can share a machine
    */
-  boolean tryAdmit(int running, boolean isSteady, boolean canShare) {
+  boolean tryAdmit(String store, int running, boolean isSteady, boolean canShare) {
     if (fixedLimit.isPresent()) {
       return running < fixedLimit.getAsInt();
     }
-    if (running == 0) {
+    if (running == 0 || (canShare && replacesEndedRun(store, running))) {
       return true;
     }
 
@@ -89,8 +96,17 @@ final class RealTimeCapacity {
     wasSteadyAtLastSample = isSteady && !hasCapacity;
     if (hasCapacity) {
       samplesDuringStartup = 0;
+      room = new Room(store, running + 1, lastSampleNanos);
     }
     return hasCapacity;
+  }
+
+  /** Stores that start slowly would starve each other if they started together. */
+  private boolean replacesEndedRun(String store, int running) {
+    return hasStartedQuickly
+        && room.store().equals(store)
+        && running < room.runs()
+        && clock.getAsLong() - room.measuredNanos() < ROOM_LIFETIME_NANOS;
   }
 
   private void trackStartupTime(boolean hasStarted) {

@@ -115,7 +115,8 @@ final class SuiteRunner implements SuiteHost {
         runFactory.canRunInParallel(testCase)
             && running.stream().allMatch(runFactory::canRunInParallel);
     long serving = pool.activeJobs().stream().filter(it -> !it.run().isStarting()).count();
-    return capacity.tryAdmit(running.size(), serving == running.size(), canShareMachine);
+    return capacity.tryAdmit(
+        testCase.store(), running.size(), serving == running.size(), canShareMachine);
   }
 
   /** The real time used so far, including the time before an interruption. */

@@ -34,14 +34,31 @@ class RealTimeCapacityTest {
     return IntStream.range(0, seconds)
         .mapToObj(second -> {
           now += SECOND;
-          return capacity.tryAdmit(running, isSteady, canShare);
+          return capacity.tryAdmit("kv", running, isSteady, canShare);
         })
         .toList();
   }
 
   @Test
   void grows_only_after_a_whole_sample_without_a_start() {
-    assertEquals(List.of(false, true, false, true), answers(4, true));
+    assumeTrue(
+        Runtime.getRuntime().availableProcessors() > 1, "one processor never gets a third cluster");
+
+    assertEquals(List.of(false, true), answers(2, true));
+    assertEquals(List.of(false, true), answers(2, /* running= */ 2, true, true));
+  }
+
+  @Test
+  void lets_a_run_of_the_same_store_replace_an_ended_one_at_once_for_two_minutes() {
+    answers(2, true);
+    busy = 1;
+
+    assertTrue(capacity.tryAdmit("kv", 1, false, true));
+    assertFalse(capacity.tryAdmit("kv", 2, false, true));
+    assertFalse(capacity.tryAdmit("kv", 1, false, false));
+    assertFalse(capacity.tryAdmit("other", 1, false, true));
+    now += 120 * SECOND;
+    assertFalse(capacity.tryAdmit("kv", 1, false, true));
   }
 
   @Test
@@ -49,7 +66,7 @@ class RealTimeCapacityTest {
     assertEquals(List.of(false, false, false), answers(3, false));
     busy = 0.9;
     assertEquals(List.of(false, false, false), answers(3, true));
-    assertTrue(capacity.tryAdmit(0, true, false));
+    assertTrue(capacity.tryAdmit("kv", 0, true, false));
   }
 
   @ParameterizedTest
@@ -71,6 +88,7 @@ class RealTimeCapacityTest {
     assertFalse(admitsOneMoreThan(processors));
     assertTrue(admitsOneMoreThan(processors + 1));
     busy = 0.9;
+    now += 120 * SECOND;
     assertFalse(admitsOneMoreThan(processors + 1));
   }
 
@@ -80,8 +98,10 @@ class RealTimeCapacityTest {
 
   @Test
   void is_what_the_user_chose_whatever_the_load() {
-    assertTrue(new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).tryAdmit(1, true, false));
+    assertTrue(
+        new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).tryAdmit("kv", 1, true, false));
     assertFalse(
-        new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND).tryAdmit(1, true, true));
+        new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND)
+            .tryAdmit("kv", 1, true, true));
   }
 }
