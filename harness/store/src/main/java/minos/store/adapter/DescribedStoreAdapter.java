@@ -139,13 +139,13 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   private LeaderWatch.LeaderQuery leaderQuery(RoleDescription role) {
+
     return role.requests()
         .leaderCheck()
-        .<LeaderWatch.LeaderQuery>map(request ->
+        .map(probe::leaderQuery)
+        .<LeaderWatch.LeaderQuery>map(query ->
             node ->
-                roles.roleOf(node).isFaultTarget()
-                    ? probe.leaderTerm(request, node)
-                    : OptionalLong.empty())
+                roles.roleOf(node).isFaultTarget() ? query.leaderTerm(node) : OptionalLong.empty())
         .orElse(outputWatch);
   }
 

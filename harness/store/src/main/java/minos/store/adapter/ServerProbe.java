@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import minos.cluster.FaultNotInjected;
@@ -155,18 +156,27 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
     }
   }
 
+  LeaderWatch.LeaderQuery leaderQuery(RequestDescription leads) {
+    // A server may be asked a hundred times a second.
+    Map<String, Map<String, String>> valuesByNode = new ConcurrentHashMap<>();
+    return node ->
+        leaderTerm(
+            leads, node, valuesByNode.computeIfAbsent(node, it -> values(leads.request(), it)));
+  }
+
   /**
    * Returns the term in which a server leads, or empty if it does not lead. Asks with the
    * description's {@code leads} request. If Minos is partitioned from the server, sends the request
    * from the server's own host.
    */
-  OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
+  private OptionalLong leaderTerm(
+      RequestDescription leaderQuery, String node, Map<String, String> values) {
     Optional<Host> host = servers.host(node);
     boolean isPartitioned = host.isPresent() && servers.keepsClientsFrom(node);
     RequestResult result =
         isPartitioned && leaderQuery.request() instanceof RequestTemplate.Http request
             ? sendFrom(host.get(), request, placeholders.asSeenByPeers(node))
-            : send(leaderQuery, node, startTimeout(leaderQuery));
+            : sender.sendOnce(leaderQuery.request(), values, startTimeout(leaderQuery));
     return leaderQuery.leaderTerm(result);
   }
 

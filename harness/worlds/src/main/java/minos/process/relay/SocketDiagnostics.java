@@ -1,8 +1,7 @@
 package minos.process.relay;
 
-import com.sun.jna.Library;
 import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
+import com.sun.jna.Platform;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,23 +41,27 @@ final class SocketDiagnostics {
    * The shared instance; empty if the kernel, or a system call filter, does not allow sock_diag.
    */
   static final Optional<SocketDiagnostics> INSTANCE =
-      SocketTable.IPV4.exists() ? open() : Optional.empty();
+      SocketTable.IPV4.exists() && Platform.is64Bit() ? open() : Optional.empty();
 
-  private final CLibrary libc;
   private final int socket;
 
   /** The libc functions for netlink sockets, which Java lacks. */
-  public interface CLibrary extends Library {
-    int socket(int domain, int type, int protocol);
+  private static final class CLibrary {
+    static {
+      Native.register("c");
+    }
 
-    NativeLong send(int socket, byte[] bytes, NativeLong length, int flags);
+    private CLibrary() {}
 
-    NativeLong recv(int socket, byte[] bytes, NativeLong length, int flags);
+    static native int socket(int domain, int type, int protocol);
+
+    static native long send(int socket, byte[] bytes, long length, int flags);
+
+    static native long recv(int socket, byte[] bytes, long length, int flags);
   }
 
-  private SocketDiagnostics(CLibrary libc) {
-    this.libc = libc;
-    this.socket = libc.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
+  private SocketDiagnostics() {
+    this.socket = CLibrary.socket(AF_NETLINK, SOCK_DGRAM_CLOEXEC, NETLINK_SOCK_DIAG);
   }
 
   /** Opens the netlink socket, and tries it on a loopback connection; empty if that fails. */
@@ -66,7 +69,7 @@ final class SocketDiagnostics {
     try (ServerSocket server =
             new ServerSocket(/* port= */ 0, /* backlog= */ 1, InetAddress.getLoopbackAddress());
         Socket connection = new Socket(server.getInetAddress(), server.getLocalPort())) {
-      SocketDiagnostics diagnostics = new SocketDiagnostics(Native.load("c", CLibrary.class));
+      SocketDiagnostics diagnostics = new SocketDiagnostics();
       InetSocketAddress local = (InetSocketAddress) connection.getLocalSocketAddress();
       InetSocketAddress remote = (InetSocketAddress) connection.getRemoteSocketAddress();
       return diagnostics.inode(local, remote).isPresent()
@@ -125,15 +128,12 @@ final class SocketDiagnostics {
     request.put(Arrays.copyOf(remote.getAddress().getAddress(), ADDRESS_BYTES));
     request.putInt(0).putLong(-1); // on any device, without a cookie
     ByteBuffer reply = ByteBuffer.allocate(REPLY_BYTES).order(ByteOrder.nativeOrder());
-    int sentBytes =
-        libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), /* flags= */ 0)
-            .intValue();
+    long sentBytes = CLibrary.send(socket, request.array(), REQUEST_BYTES, /* flags= */ 0);
     if (sentBytes != REQUEST_BYTES) {
       return Optional.empty();
     }
     // The reply is ready when send() returns.
-    int receivedBytes =
-        libc.recv(socket, reply.array(), new NativeLong(REPLY_BYTES), MSG_DONTWAIT).intValue();
+    long receivedBytes = CLibrary.recv(socket, reply.array(), REPLY_BYTES, MSG_DONTWAIT);
     boolean isFound =
         receivedBytes > INODE_OFFSET && reply.getShort(TYPE_OFFSET) == SOCK_DIAG_BY_FAMILY;
     return isFound ? Optional.of(reply) : Optional.empty();

@@ -58,9 +58,9 @@ public record ZoomWindow(long fromNanos, long toNanos) {
 
   private static Optional<ZoomWindow> slowestRecovery(Timeline timeline) {
     Availability availability = new Availability(timeline.spans(), timeline.faultPeriods());
+    long endNanos = timeline.endNanos();
     ToLongFunction<FaultPeriod> recoveryNanos =
-        fault ->
-            availability.impactOf(fault).nanosToFirstOk().orElse(timeline.endNanos() - fault.to());
+        fault -> availability.impactOf(fault).nanosToFirstOk().orElse(endNanos - fault.to());
     return timeline.faultPeriods().stream()
         .max(Comparator.comparingLong(recoveryNanos))
         .map(fault ->
