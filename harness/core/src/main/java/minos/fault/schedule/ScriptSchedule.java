@@ -89,7 +89,9 @@ record ScriptSchedule(
 
   @Override
   public boolean hasPendingFaults() {
-    return reactsToStore() && stepsStarted < steps.size();
+    // A short fault may pass unobserved. Without another round, the run would be unknown.
+    boolean needsAnotherRound = script.repeats() && !view.coverage().untestedKinds().isEmpty();
+    return reactsToStore() && (stepsStarted < steps.size() || needsAnotherRound);
   }
 
   @Override

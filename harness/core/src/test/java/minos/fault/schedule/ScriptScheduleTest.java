@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultTrigger;
+import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Next;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A script whose fault waits for an event")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -46,6 +51,26 @@ class ScriptScheduleTest {
                 SECOND,
                 StoreView.TestCoverage.EMPTY))
         .next(nanos);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+  void asks_for_another_round_if_it_repeats_and_a_fault_was_not_observed(
+      boolean repeats, boolean isUntested, boolean asks) {
+    ScriptSchedule first = (ScriptSchedule) SCHEDULE;
+    List<NamedFaults> untested =
+        isUntested ? List.of(new NamedFaults("kill", BuiltInFaultType.KILL.faults())) : List.of();
+    var coverage = new StoreView.TestCoverage(untested, OpeningCoverage.NONE, Map.of(), Set.of());
+    var view =
+        new StoreView(
+            Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), SECOND, coverage);
+    var script = new FaultScript("test", first.script().entries(), repeats);
+
+    var afterRound =
+        new ScriptSchedule(
+            script, first.steps(), first.steps().size(), 0, NodeMapping.IDENTITY, view);
+
+    assertEquals(asks, afterRound.hasPendingFaults());
   }
 
   @Test
