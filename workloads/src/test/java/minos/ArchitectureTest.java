@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Module boundaries within each Maven module: which package may import which. */
+@ArchTag("long")
 @AnalyzeClasses(packages = "minos", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   /** Here, so that the classes are read only once. */
