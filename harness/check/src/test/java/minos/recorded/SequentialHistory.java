@@ -32,7 +32,12 @@ public final class SequentialHistory {
               call[0],
               parts.length == 1 ? argument : parts[1]));
     }
-    var in = new ByteArrayInputStream(edn.toString().getBytes(StandardCharsets.UTF_8));
+    return parse(edn.toString());
+  }
+
+  /** A history in any format that Minos reads. */
+  public static Columns parse(String text) {
+    var in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     return assertDoesNotThrow(
             () -> HistoryReader.load(in, "h", /* lenient= */ false, FieldNames.DEFAULT))
         .columns();

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import minos.check.anomaly.Isolation;
 import minos.model.Model;
 import minos.recorded.SequentialHistory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +40,7 @@ class FittingModelsTest {
         "enqueue 5; enqueue 3; dequeue -> 5 | fifo-queue, priority-queue",
         "enqueue \"a\"; dequeue -> \"a\" | fifo-queue",
         "write [nil 3] -> [1 3]; read [nil nil] -> [1 3] | versioned-register",
+        "put [0 \"a\"] -> \"OK\"; get -> [1 \"a\"] | versioned-key-value",
         "push 5; pop -> 5 | stack",
         "txn [[:r \"x\" nil] [:w \"y\" 1]] -> [[:r \"x\" 2] [:w \"y\" 1]] | multi-register",
         "write [[:w 1 1]]; read [[:r 1 nil] [:r 2 nil]] -> [[:r 1 1] [:r 2 nil]] | multi-register",
@@ -66,6 +69,14 @@ class FittingModelsTest {
     assertEquals(
         transactions,
         ModelInference.isolation(SequentialHistory.of(operations), JepsenTest.NONE).isPresent());
+  }
+
+  @Test
+  void give_way_to_an_isolation_level_if_the_history_has_no_real_time() {
+    assertEquals(
+        Isolation.named("strong-session-serializable"),
+        ModelInference.isolation(
+            SequentialHistory.parse("w(1,1,0,0)\nr(1,1,1,1)\n"), JepsenTest.NONE));
   }
 
   @ParameterizedTest(name = "{0} first: {1}")

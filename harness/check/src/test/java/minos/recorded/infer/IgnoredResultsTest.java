@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Input that nothing verifies")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -54,6 +55,27 @@ class IgnoredResultsTest {
       String check, String harmless, String ignored) {
     assertEquals(Optional.empty(), in(harmless).findForCheck(check));
     assertTrue(in(ignored).findForCheck(check).isPresent());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "invoke add, invoke read, ok add, ok read",
+        "invoke read, invoke add, ok add, ok read"
+      })
+  void is_not_a_nil_read_that_overlaps_the_first_change(String events) {
+    StringBuilder edn = new StringBuilder();
+    for (String event : events.split(", ", -1)) {
+      edn.append(
+          "{:type :%s %s}\n"
+              .formatted(
+                  event.replace(" ", " :f :"),
+                  event.endsWith("add") ? ":process 0 :value 1" : ":process 1 :value nil"));
+    }
+
+    assertEquals(
+        Optional.empty(),
+        new IgnoredResults(SequentialHistory.parse(edn.toString())).findForModel("counter"));
   }
 
   @Test

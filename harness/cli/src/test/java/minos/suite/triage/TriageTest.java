@@ -26,6 +26,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SampleCases;
 import minos.suite.ShardMerger;
+import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
@@ -110,6 +111,16 @@ class TriageTest {
 
   private FindingText first() {
     return new FindingText(last.findingSummary().findings().getFirst());
+  }
+
+  @Test
+  void remembers_the_setups_of_its_failed_cases_but_not_of_its_replays() {
+    SuiteCase ofSets = SampleCases.real("kill", 1).with("workload", "set");
+    night(SampleCases.report(ofSets, run(UNSYNCED)));
+
+    night(replays(UNSYNCED, 1, run(UNSYNCED)));
+
+    assertEquals(List.of(ofSets.setup()), first().finding().span().failedSetups());
   }
 
   @Test

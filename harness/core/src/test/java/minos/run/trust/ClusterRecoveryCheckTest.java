@@ -70,6 +70,18 @@ class ClusterRecoveryCheckTest {
         Optional.of("no response to write after healing"), judged(Set.of("read"), Duration.ZERO));
   }
 
+  @Test
+  void sees_a_refused_write_that_is_generated_only_after_a_pause() {
+    Generator write = Generators.each(List.of(new Invocation("write", 0, 1)));
+    Generator afterPause = context -> new Generator.Next.Wait(context.nanos() + 1, write);
+
+    assertEquals(
+        Optional.of("no response to write after healing"),
+        judged(
+            new ReadsAndWrites(afterPause),
+            new Idle(Set.of("read"), Duration.ZERO, new ArrayList<>(), new ArrayList<>())));
+  }
+
   /** A generator may choose by the process, such as the release of a lock by its holder. */
   @Test
   void sends_each_operation_as_the_process_for_which_it_was_generated() {

@@ -71,11 +71,11 @@ class FaultScriptDeviationsTest {
     FaultScript.Entry late = fault("kill-n2", 4, 5);
     RunResult result = runner(fault("kill-n1", 2, 3), late).run();
     List<FaultRecord> faults =
-        List.of(result.faults().getFirst(), later(result.faults().getLast(), 5_200_000_000L));
+        List.of(result.faults().getFirst(), later(result.faults().getLast(), 5 * SECOND));
 
     assertEquals(
         List.of(
-            "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.2 s: earlier"
+            "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.0 s: earlier"
                 + " faults took too long."),
         FaultScriptDeviations.describe(
             result.faultPlan().script().orElseThrow(), with(result, faults)));
