@@ -5,9 +5,13 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.history.Operation;
 import minos.sighting.MarkSighting;
 import minos.sighting.MarkSighting.Kind;
 
@@ -174,7 +178,30 @@ final class Lineage {
         .filter(it ->
             it.kind().isDiscard()
                 && certain(Kind.WRITTEN, node).isPresent()
-                && !mayHaveHiddenCopy(node));
+                && !mayHaveHiddenCopy(node)
+                && !mayBeCompaction(it));
+  }
+
+  /** A snapshot rightly drops a value if a write that lives on may have overwritten it. */
+  private boolean mayBeCompaction(MarkSighting discard) {
+    if (discard.kind() != Kind.REMOVED && discard.kind() != Kind.TRUNCATED) {
+      return false;
+    }
+    List<Operation> ofKey =
+        run.history().stream()
+            .filter(it -> Objects.equals(it.key(), missing.write().key()))
+            .toList();
+    Set<Object> laterValues =
+        ofKey.stream()
+            .filter(it ->
+                it.isOk() && !MissingWrite.isWrite(it) && MissingWrite.end(it) > discard.nanos())
+            .flatMap(it -> Stream.ofNullable(it.result()))
+            .collect(Collectors.toSet());
+    return ofKey.stream()
+        .filter(it -> MissingWrite.isWrite(it) && !it.equals(missing.write()))
+        .filter(it ->
+            it.invocation().time() < discard.nanos() && MissingWrite.end(it) > missing.startNanos())
+        .anyMatch(it -> laterValues.contains(MissingWrite.valueOf(it)));
   }
 
   /** Whether the node had never synced the write by some time, and had it in no file then. */

@@ -196,6 +196,22 @@ class CauseStepsTest {
     assertEquals(Cause.Kind.RESTARTED_WITHOUT_IT, run.cause().kind());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "6 n2 REMOVED 1; 3-20 n1 write 2; 12 n2 read 2, false",
+    "6 n2 TRUNCATED 1; 3-20 n1 write 2; 12 n2 read 2, false",
+    "6 n2 LOST_POWER 1; 3-20 n1 write 2; 12 n2 read 2, true",
+    "6 n2 REMOVED 1; 3-20 n1 write 2, true",
+    "6 n2 REMOVED 1; 7-20 n1 write 2; 12 n2 read 2, true",
+    "6 n2 REMOVED 1; 1 n1 write 2; 12 n2 read 2, true"
+  })
+  void has_no_loss_from_a_file_if_the_value_may_have_been_overwritten(
+      String events, boolean hasLoss) {
+    Cause cause = RunSketch.watched(MISSED, "3 n2 WRITTEN 1", events).cause();
+
+    assertEquals(hasLoss, events(cause).contains("discarded"));
+  }
+
   @Test
   void has_no_election_on_a_single_node() {
     RunSketch run = RunSketch.of("1 n1 write 1; 2 n1 leads; 3 n1 read nil !").onOneNode();
