@@ -157,13 +157,15 @@ public final class SuiteScheduler {
     parallelMax = Math.max(parallelMax, active.size() + 1);
     List<Integer> replaced = times.casesToReplace(caseAt(index), waiting, parallelMax, elapsed);
     List<CaseRunResult> earlier = List.copyOf(attempts.attempts(index));
+    boolean seeksOnlyPass =
+        !earlier.isEmpty() && attempts.report(index).status() == CaseStatus.QUARANTINED;
     ScheduledRun run =
         new ScheduledRun(
             index,
             earlier.size() + activeRunsOf(index) + 1,
             LongerRuns.extended(nextAttempt(index), replaced.size()),
             replaced,
-            isReplay(index) || !config.matcher().acceptsFindings());
+            isReplay(index) || !config.matcher().acceptsFindings() || seeksOnlyPass);
     active.add(run);
     effects.add(new SuiteEffect.Start(run, earlier));
     if (isReplay(index) && attempts.needsReplayBeside(index, activeRunsOf(index))) {

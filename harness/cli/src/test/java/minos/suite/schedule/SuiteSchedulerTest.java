@@ -7,6 +7,7 @@ import static minos.suite.triage.SampleNights.run;
 import static minos.suite.triage.SampleNights.seen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -266,6 +267,7 @@ class SuiteSchedulerTest extends SchedulerFixture {
     assertFalse(active.getFirst().endsAtViolation());
 
     end(run(BUG));
+    assertTrue(active.getFirst().endsAtViolation(), "the first attempt has had all faults");
     assertActive(0);
     assertEquals(whole.withoutFaults("kill"), active.getFirst().effectiveCase());
     end(run());
