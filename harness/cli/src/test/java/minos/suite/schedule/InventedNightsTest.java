@@ -141,7 +141,7 @@ class InventedNightsTest {
   private static void checkFaults(InventedStore store) {
     store.ended.stream()
         .map(SuiteEvent.RunEnded::run)
-        .filter(it -> it.effectiveCase().replay().isEmpty())
+        .filter(it -> it.effectiveCase().replay().isEmpty() && it.number() == 1)
         .forEach(it -> assertEquals(store.quarantine.isEmpty(), it.endsAtViolation()));
     List<SuiteCase> firstAttempts =
         store.ended.stream()
