@@ -59,7 +59,23 @@ record MissedWriteCause(
     if (wasAckedByReplacedLeader()) {
       return Kind.FORMER_LEADER_ACKED;
     }
-    return lineage.certainlyHad(source()) ? Kind.HOLDER_ANSWERED : Kind.UNEXPLAINED;
+    return lineage.certainlyHad(source()) && !mayShowUnseenCas()
+        ? Kind.HOLDER_ANSWERED
+        : Kind.UNEXPLAINED;
+  }
+
+  /**
+   * The answer is true if a compare-and-set has wrongly replaced the write. Only sightings can
+   * tell.
+   */
+  private boolean mayShowUnseenCas() {
+    return !lineage.seesLinks()
+        && !lineage.seesFiles()
+        && run.history().stream()
+            .filter(it -> it.f().equals("cas") && Objects.equals(it.key(), wrong.key()))
+            .anyMatch(it ->
+                MissingWrite.end(it) > missing.startNanos()
+                    && MissingWrite.shows(MissingWrite.stateSeenBy(wrong), it));
   }
 
   private boolean wasAckedByReplacedLeader() {

@@ -212,6 +212,16 @@ class CauseStepsTest {
     assertEquals(hasLoss, events(cause).contains("discarded"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"2-5, UNEXPLAINED", "2, HOLDER_ANSWERED"})
+  void does_not_blame_a_read_if_a_cas_may_have_ignored_its_condition(
+      String casTime, Cause.Kind expected) {
+    RunSketch run =
+        RunSketch.of("1 n1 write 1; 3-4 n1 write 3; 6 n1 read 2 !", casTime + " n1 cas [1,2]");
+
+    assertEquals(expected, run.cause().kind());
+  }
+
   @Test
   void has_no_election_on_a_single_node() {
     RunSketch run = RunSketch.of("1 n1 write 1; 2 n1 leads; 3 n1 read nil !").onOneNode();
