@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.check.Verdicts;
 import minos.cluster.Traced;
@@ -48,7 +47,7 @@ final class RunLineage {
       throws FileAccessException {
     this.sightings = load.sightings();
     this.outcome = outcome;
-    boolean needsLeaders = counterexamples().findAny().isPresent();
+    boolean needsLeaders = !inHistory().isEmpty() || !inBallast().isEmpty();
     this.facts =
         new RunFacts(
             load.info().test().roles().mainRole().nodes(),
@@ -61,11 +60,14 @@ final class RunLineage {
     this.sight = new Sight(facts);
   }
 
-  private Stream<Counterexample> counterexamples() {
-    return Stream.concat(
-        Verdicts.counterexamples(outcome.historyVerdict()),
-        outcome.findingsOf(RunCheck.BALLAST).stream()
-            .flatMap(it -> it.evidence().counterexample().stream()));
+  private List<Counterexample> inHistory() {
+    return Verdicts.counterexamples(outcome.historyVerdict()).toList();
+  }
+
+  private List<Counterexample> inBallast() {
+    return outcome.findingsOf(RunCheck.BALLAST).stream()
+        .flatMap(it -> it.evidence().counterexample().stream())
+        .toList();
   }
 
   private static Leaders leadersOf(List<Traced> events) {
@@ -90,10 +92,10 @@ final class RunLineage {
 
   Outcome explainedOutcome() {
     RunCauses causes = new RunCauses(facts, sight);
-    Optional<Cause> cause = causes.ofFirst(counterexamples().toList());
+    Optional<Cause> cause = causes.ofFirst(inHistory(), inBallast());
     UnaryOperator<Finding> withCause = finding -> cause.map(finding::with).orElse(finding);
     List<Finding> further =
-        causes.recurring(Verdicts.counterexamples(outcome.historyVerdict()).toList()).stream()
+        causes.recurring(inHistory()).stream()
             .filter(it -> it.cause().kind() != cause.orElseThrow().kind())
             .map(it -> Symptoms.findingOf(it.counterexample(), facts.history()).with(it.cause()))
             .toList();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.outcome.Cause;
 
@@ -37,17 +38,22 @@ public final class RunCauses {
     this.sight = sight;
   }
 
-  /** The cause of the first contradiction. */
-  public Optional<Cause> ofFirst(List<Counterexample> counterexamples) {
-    if (counterexamples.isEmpty()) {
+  /** The cause of the first contradiction, in the history or in ballast. */
+  public Optional<Cause> ofFirst(List<Counterexample> inHistory, List<Counterexample> inBallast) {
+    List<Counterexample> all =
+        inTimeOrder(Stream.concat(inHistory.stream(), inBallast.stream()).toList());
+    if (all.isEmpty()) {
       return Optional.empty();
     }
-    List<Counterexample> all = inTimeOrder(counterexamples);
     Cause first = brokenRuleNearFirst(all).orElseGet(() -> firstWithWrite(all));
     // Reports show the smallest contradiction, so its write is the better example.
+    List<Counterexample> shown = inHistory.isEmpty() ? inBallast : inHistory;
     Cause ofSmallest =
-        explain(Collections.min(counterexamples, Comparator.comparingInt(it -> it.core().size())));
-    return Optional.of(ofSmallest.kind() == first.kind() ? ofSmallest : first);
+        explain(Collections.min(shown, Comparator.comparingInt(it -> it.core().size())));
+    return Optional.of(
+        ofSmallest.kind() == first.kind()
+            ? ofSmallest
+            : first.withRemark("the smallest contradiction is another one"));
   }
 
   /**

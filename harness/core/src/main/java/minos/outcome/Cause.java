@@ -145,6 +145,18 @@ public record Cause(
         && !stations.contains(Station.WENT_DOWN);
   }
 
+  /** Adds a remark to the wrong answer. */
+  public Cause withRemark(String remark) {
+    List<Step> remarked =
+        steps.stream()
+            .map(it ->
+                it.station() == Station.ANSWERED
+                    ? new Step(it.nanos(), it.node(), it.station(), it.detail() + "; " + remark)
+                    : it)
+            .toList();
+    return new Cause(kind, subject, nodes, remarked, unseen, blindSpot);
+  }
+
   public String heading() {
     return kind.title() + (subject.isEmpty() ? "" : " (" + subject + ")");
   }

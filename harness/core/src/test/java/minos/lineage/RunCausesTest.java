@@ -1,11 +1,14 @@
 package minos.lineage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.outcome.Cause;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -21,6 +24,12 @@ class RunCausesTest {
   void begin_with_the_first_contradiction_unless_a_smaller_one_has_the_same_class() {
     assertEquals("write 2 of key x", firstOf(refused(6), MISSED));
     assertEquals("write 3 of key y", firstOf(MISSED_LATER, MISSED));
+  }
+
+  @Test
+  void say_so_if_they_do_not_explain_the_smallest_contradiction() {
+    assertTrue(firstCause(MISSED, refused(6)).sentence().endsWith("is another one."));
+    assertFalse(firstCause(MISSED, MISSED_LATER).sentence().contains("another"));
   }
 
   @Test
@@ -56,7 +65,11 @@ class RunCausesTest {
   }
 
   private static String firstOf(String... contradictions) {
-    return causes(contradictions).ofFirst(examples(contradictions)).orElseThrow().subject();
+    return firstCause(contradictions).subject();
+  }
+
+  private static Cause firstCause(String... contradictions) {
+    return causes(contradictions).ofFirst(examples(contradictions), List.of()).orElseThrow();
   }
 
   private static List<String> recurringOf(String... contradictions) {
