@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.outcome.Cause;
@@ -43,23 +42,6 @@ class RunCausesTest {
     assertEquals("write 2 of key x", firstOf(MISSED, refused(5)));
   }
 
-  @Test
-  void include_a_later_one_only_if_it_recurs_and_names_a_broken_rule() {
-    assertEquals(List.of("write 7 of key y"), recurringOf(MISSED, refused(9), refused(7)));
-    assertEquals(List.of(), recurringOf(MISSED, refused(7)));
-    assertEquals(List.of(), recurringOf(MISSED, MISSED_LATER));
-  }
-
-  @Test
-  void come_from_the_whole_run_if_it_has_many_contradictions() {
-    String[] all =
-        IntStream.range(0, 100)
-            .mapToObj(it -> it < 90 ? MISSED : refused(it))
-            .toArray(String[]::new);
-
-    assertEquals(List.of("write 90 of key y"), recurringOf(all));
-  }
-
   private static String refused(int second) {
     return "%1$d n1 write %2$d on-y fail; %2$d n1 read %2$d on-y !".formatted(second - 1, second);
   }
@@ -70,12 +52,6 @@ class RunCausesTest {
 
   private static Cause firstCause(String... contradictions) {
     return causes(contradictions).ofFirst(examples(contradictions), List.of()).orElseThrow();
-  }
-
-  private static List<String> recurringOf(String... contradictions) {
-    return causes(contradictions).recurring(examples(contradictions)).stream()
-        .map(it -> it.cause().subject())
-        .toList();
   }
 
   private static RunCauses causes(String... contradictions) {

@@ -163,17 +163,16 @@ public final class TerminalReport {
 
   private static List<String> findings(RunReport run, int columns) {
     String workload = run.test().clients().workload();
-    List<Finding> all = run.outcome().distinctFindings();
-    Stream<Finding> contradictions =
-        Stream.concat(
-            all.stream().filter(it -> it.kind() == Finding.Kind.CONTRADICTION).limit(1),
-            all.stream().filter(it -> it.causeSignature().isPresent()));
+    Stream<String> contradiction =
+        run.outcome().distinctFindings().stream()
+            .filter(it -> it.kind() == Finding.Kind.CONTRADICTION)
+            .limit(1)
+            .map(it -> it.title(it.identity(workload)));
+    Stream<String> others =
+        run.serverFindings().stream().map(it -> it.title(it.identity(workload)));
     return labelled(
         "finding",
-        Stream.concat(contradictions, run.serverFindings().stream())
-            .map(it -> Paint.harmless(it.title(it.identity(workload))))
-            .distinct()
-            .toList(),
+        Stream.concat(contradiction, others).distinct().map(Paint::harmless).toList(),
         columns);
   }
 
