@@ -14,9 +14,6 @@ public final class RunCauses {
   /** Each explanation reads all sightings, so only some contradictions get one. */
   private static final int NEAR_FIRST_MAX = 5;
 
-  /** Wrong answers within this time mostly follow from the same event. */
-  private static final long SAME_EVENT_NANOS = 1_000_000_000;
-
   private final RunFacts run;
   private final Sight sight;
   private final IdentityHashMap<Counterexample, Cause> causes = new IdentityHashMap<>();
@@ -33,7 +30,7 @@ public final class RunCauses {
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    Cause first = brokenRuleNearFirst(all).orElseGet(() -> firstWithWrite(all));
+    Cause first = firstWithWrite(all);
     // Reports show the smallest contradiction, so its write is the better example.
     List<Counterexample> shown = inHistory.isEmpty() ? inBallast : inHistory;
     Cause ofSmallest =
@@ -42,15 +39,6 @@ public final class RunCauses {
         ofSmallest.kind() == first.kind()
             ? ofSmallest
             : first.withRemark("the smallest contradiction is another one"));
-  }
-
-  private Optional<Cause> brokenRuleNearFirst(List<Counterexample> all) {
-    return all.stream()
-        .limit(NEAR_FIRST_MAX)
-        .filter(it -> nanosOf(it) - nanosOf(all.getFirst()) <= SAME_EVENT_NANOS)
-        .map(this::explain)
-        .filter(it -> it.kind().namesBrokenRule())
-        .findFirst();
   }
 
   /** If the first contradiction names no write to follow, a later one with the same anomaly may. */

@@ -58,19 +58,6 @@ public record Cause(
       return title;
     }
 
-    /** The other classes say only where a write was missed, which follows from many bugs. */
-    public boolean namesBrokenRule() {
-      return switch (this) {
-        case DISCARDED_FROM_FILES,
-            RESTARTED_WITHOUT_IT,
-            NEW_LEADER_ANSWERED,
-            HOLDER_ANSWERED,
-            UNEXPLAINED ->
-            false;
-        default -> true;
-      };
-    }
-
     /** What identifies a contradiction with this cause; empty if it is unexplained. */
     public Optional<Signature> signature() {
       return this == UNEXPLAINED

@@ -36,12 +36,6 @@ class RunCausesTest {
     assertEquals("write 3 of key y", firstOf(MISSED_LATER, "1 n1 read 7 !"));
   }
 
-  @Test
-  void prefer_a_broken_rule_within_a_second_of_the_first_contradiction() {
-    assertEquals("write 4 of key y", firstOf(MISSED, refused(4)));
-    assertEquals("write 2 of key x", firstOf(MISSED, refused(5)));
-  }
-
   private static String refused(int second) {
     return "%1$d n1 write %2$d on-y fail; %2$d n1 read %2$d on-y !".formatted(second - 1, second);
   }
