@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.json.JsonTrees;
@@ -27,6 +29,8 @@ final class OutcomeJson {
 
   static void write(Outcome outcome, ObjectNode root) {
     ArrayNode findingsJson = root.putArray(FINDINGS);
+    // A run has one cause. Beside its further contradictions, it would seem to explain them, too.
+    Set<Optional<Signature>> writtenCauses = new HashSet<>();
     for (Finding finding : outcome.distinctFindings()) {
       ObjectNode node =
           findingsJson
@@ -38,10 +42,12 @@ final class OutcomeJson {
       finding.signature().frames().forEach(node.putArray("frames")::add);
       finding.evidence().node().ifPresent(name -> node.put("node", name));
       finding.evidence().nanos().ifPresent(nanos -> node.put("nanos", nanos));
-      finding.evidence().cause().ifPresent(cause -> write(cause, node.putObject("cause")));
-      finding
-          .causeSignature()
-          .ifPresent(it -> node.withObjectProperty("cause").put("fingerprint", it.fingerprint()));
+      Optional<Cause> cause = finding.evidence().cause();
+      if (cause.isPresent() && writtenCauses.add(finding.causeSignature())) {
+        ObjectNode causeJson = node.putObject("cause");
+        write(cause.get(), causeJson);
+        finding.causeSignature().ifPresent(it -> causeJson.put("fingerprint", it.fingerprint()));
+      }
       if (!finding.evidence().report().isEmpty()) {
         node.put("report", finding.evidence().report());
       }
