@@ -25,17 +25,42 @@ public record FailureRate(int failed, int runs) {
     return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);
   }
 
-  /**
-   * Whether this rate is higher beyond chance. Each finding is compared every night, so the
-   * confidence intervals must be well apart.
-   */
-  public boolean exceeds(FailureRate other) {
-    return odds(ConfidenceInterval.of(failed, runs).low())
-        > 2 * odds(ConfidenceInterval.of(other.failed, other.runs).high());
+  public int passed() {
+    return runs - failed;
   }
 
-  private static double odds(double probability) {
-    return probability / (1 - probability);
+  /**
+   * Whether this rate is higher beyond chance, and has at least twice the odds: long nights would
+   * otherwise show every slight drift.
+   *
+   * @param risk the highest probability of a yes for two samples of the same rate
+   */
+  public boolean exceeds(FailureRate other, double risk) {
+    boolean isFarHigher = (long) failed * other.passed() > 2L * other.failed * passed();
+    return isFarHigher && chanceOfSoManyFailures(other) <= risk;
+  }
+
+  /**
+   * Fisher's exact test, one-sided. Approximations are too eager for the few failures of a gate.
+   */
+  private double chanceOfSoManyFailures(FailureRate other) {
+    double more = weightOfMoreFailures(other);
+    return (1 + more) / (1 + more + other.weightOfMoreFailures(this));
+  }
+
+  /**
+   * How likely it is that more of all failures fall into these runs, relative to the split that was
+   * seen.
+   */
+  private double weightOfMoreFailures(FailureRate other) {
+    double weight = 1;
+    double sum = 0;
+    for (int moved = 0; moved < Math.min(passed(), other.failed); moved++) {
+      weight *= (passed() - moved) / (failed + moved + 1.0);
+      weight *= (other.failed - moved) / (other.passed() + moved + 1.0);
+      sum += weight;
+    }
+    return sum;
   }
 
   public String describe() {

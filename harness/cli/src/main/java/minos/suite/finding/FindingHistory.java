@@ -17,10 +17,15 @@ public record FindingHistory(List<Entry> nights) {
    * A finding's results in one night.
    *
    * @param regularRuns the failure rate in regular cases that could have triggered it
-   * @param replays the failure rate in replays of its scenario
+   * @param replays the failure rate in replays of its scenario * @param risenUnder the description
+   *     of its quarantine entry, if a rise kept that from counting
    */
   public record Entry(
-      Night night, FindingStatus status, FailureRate regularRuns, FailureRate replays) {
+      Night night,
+      FindingStatus status,
+      FailureRate regularRuns,
+      FailureRate replays,
+      Optional<String> risenUnder) {
     public FailureRate totalRate() {
       return regularRuns.plus(replays);
     }
@@ -49,9 +54,13 @@ public record FindingHistory(List<Entry> nights) {
 
   /** The nights from the finding's latest NEW or RETURNED status to its latest failure. */
   public FindingHistory failingPeriod() {
+    FindingHistory open = sinceNewOrReturned();
+    return new FindingHistory(open.nights.subList(0, open.lastFailureIndex() + 1));
+  }
+
+  public FindingHistory sinceNewOrReturned() {
     int first = Math.max(0, lastIndexOf(it -> it.status().isNewOrReturned()));
-    int end = lastFailureIndex() + 1;
-    return new FindingHistory(nights.subList(Math.min(first, end), end));
+    return new FindingHistory(nights.subList(first, nights.size()));
   }
 
   public FindingHistory sinceLastFailure() {

@@ -99,19 +99,6 @@ public record TrackedFinding(
                     RunDescription.of(it).get(RunOptions.VAR))));
   }
 
-  /**
-   * Whether tonight's rate is higher than that since the last rise, so that each rise is reported
-   * once.
-   */
-  public boolean isRiseTo(FailureRate tonight) {
-    FailureRate usual = FailureRate.NONE;
-    for (Entry night : history.nights()) {
-      boolean beginsAnew = night.status().isNewOrReturned() || night.regularRuns().exceeds(usual);
-      usual = beginsAnew ? night.regularRuns() : usual.plus(night.regularRuns());
-    }
-    return tonight.exceeds(usual);
-  }
-
   /** How often the finding occurs in the cases of the suite. */
   public FailureRate caseFailureRate() {
     return history.failingPeriod().sum(Entry::regularRuns);

@@ -91,12 +91,14 @@ public final class FindingJson {
     }
     ArrayNode nights = node.putArray("nights");
     for (FindingHistory.Entry each : finding.history().nights()) {
-      addNight(nights, each.night())
-          .put("status", each.status().label())
-          .put("failed", each.totalRate().failed())
-          .put("runs", each.totalRate().runs())
-          .put("failedReplays", each.replays().failed())
-          .put("replays", each.replays().runs());
+      ObjectNode night =
+          addNight(nights, each.night())
+              .put("status", each.status().label())
+              .put("failed", each.totalRate().failed())
+              .put("runs", each.totalRate().runs())
+              .put("failedReplays", each.replays().failed())
+              .put("replays", each.replays().runs());
+      each.risenUnder().ifPresent(entry -> night.put("risenUnder", entry));
     }
   }
 
@@ -137,7 +139,8 @@ public final class FindingJson {
         readNight(node, "started", "commit"),
         readEnum(node, "status", FindingStatus.values(), FindingStatus::label),
         regularRuns,
-        replays);
+        replays,
+        optionalString(node, "risenUnder"));
   }
 
   static void writeFields(ObjectNode node, Occurrence occurrence) {

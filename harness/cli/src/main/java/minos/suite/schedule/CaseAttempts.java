@@ -65,7 +65,8 @@ final class CaseAttempts {
 
   private TriggerAvoidance avoidance(int index) {
     return avoidanceByStore.computeIfAbsent(
-        config.cases().get(index).store(), any -> new TriggerAvoidance());
+        config.cases().get(index).store(),
+        store -> new TriggerAvoidance(config.matcher().usualRate(store)));
   }
 
   /** The cases with at least one attempt. */

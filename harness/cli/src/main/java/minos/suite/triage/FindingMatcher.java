@@ -1,6 +1,7 @@
 package minos.suite.triage;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +40,8 @@ public final class FindingMatcher {
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
   // These cover only the current suite run.
-  private final Set<FindingKey> risenKeys = new HashSet<>();
+  private final List<RateRises.Accepted> accepted = new ArrayList<>();
+  private final Map<FindingKey, Quarantine> risen = new HashMap<>();
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Set<FindingKey> shrunkKeys = new HashSet<>();
 
@@ -51,7 +53,8 @@ public final class FindingMatcher {
   public FindingMatcher(FindingMemory pastFindings, SuiteReport report) {
     // A resumed or re-merged night must not see its own counts as past ones.
     this.pastFindings = pastFindings.withoutNight(report.night());
-    this.quarantines = report.findingSummary().quarantine();
+    // A line that was pasted again replaces the one above it.
+    this.quarantines = report.findingSummary().quarantine().reversed();
     this.today = report.night().date();
     pastFindings.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
 
@@ -64,14 +67,28 @@ public final class FindingMatcher {
    */
   public void compareRates(SuiteReport report) {
     NightRuns runs = new NightRuns(report, this::keyOf);
-    pastFindings.findings().stream()
-        .filter(it -> it.key().symptom().isBroad() && it.isRiseTo(runs.caseRate(it)))
-        .forEach(it -> risenKeys.add(it.key()));
+    risen.clear();
+    accepted.clear();
+    for (TrackedFinding finding : pastFindings.findings()) {
+      quarantineOf(finding.sampleOccurrence())
+          .ifPresent(entry ->
+              accepted.add(new RateRises.Accepted(finding, entry, runs.caseRate(finding))));
+    }
+    RateRises.among(accepted).forEach(it -> risen.put(it.finding().key(), it.entry()));
   }
 
-  /** Whether a finding shows so much more often than before that a second bug may be behind it. */
-  boolean hasRisen(FindingKey key) {
-    return risenKeys.contains(key);
+  /**
+   * The entry of a finding that shows so much more often than before that a second bug may be
+   * behind it.
+   */
+  Optional<Quarantine> risenUnder(FindingKey key) {
+    return Optional.ofNullable(risen.get(key));
+  }
+
+  /** How many runs of a store its accepted findings have ended in earlier nights. */
+  public FailureRate usualRate(String store) {
+    return RateRises.usualRate(
+        accepted.stream().filter(it -> it.finding().store().equals(store)).toList());
   }
 
   /**
@@ -166,7 +183,7 @@ public final class FindingMatcher {
     FindingKey key = keyOf(occurrence);
     boolean hasScenario =
         !wasFixed(key)
-            && !hasRisen(key)
+            && !risen.containsKey(key)
             && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
     return !hasScenario
         && occurrence.scenario().isEmpty()
@@ -184,7 +201,7 @@ public final class FindingMatcher {
    */
   public Optional<Quarantine> quarantineOf(Occurrence occurrence) {
     FindingKey key = keyOf(occurrence);
-    if (quarantines.isEmpty() || wasFixed(key) || hasRisen(key)) {
+    if (quarantines.isEmpty() || wasFixed(key) || risen.containsKey(key)) {
       return Optional.empty();
     }
     // In a finding of 0.5.0, the former fingerprint is the one from before shrinking.

@@ -12,6 +12,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
+import minos.suite.finding.CaseSetup;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingKey;
 import minos.suite.finding.Occurrence;
@@ -52,14 +53,22 @@ final class NightRuns {
    * trigger.
    */
   FailureRate caseRate(TrackedFinding finding) {
-    Predicate<SuiteCase> isAlike = it -> it.replay().isEmpty() && finding.couldShowIn(it.setup());
+    List<CaseSetup> failedTonight =
+        failures(finding.key()).stream()
+            .map(Failure::testCase)
+            .filter(it -> it.replay().isEmpty())
+            .map(SuiteCase::setup)
+            .toList();
+    Predicate<SuiteCase> isAlike =
+        it ->
+            it.replay().isEmpty()
+                && (finding.couldShowIn(it.setup()) || failedTonight.contains(it.setup()));
     Occurrence example = finding.sampleOccurrence();
-    int failed =
-        (int) failures(finding.key()).stream().map(Failure::testCase).filter(isAlike).count();
+
     int passed =
         passedRuns(finding.store(), isAlike)
             .countWithFaults(example.isMinimal() ? example.faultGroups() : List.of());
-    return new FailureRate(failed, failed + passed);
+    return new FailureRate(failedTonight.size(), failedTonight.size() + passed);
   }
 
   PassedRuns passedRuns(String store, Predicate<SuiteCase> caseFilter) {

@@ -227,7 +227,15 @@ public final class Triage {
     int inOtherScenarios = failures.size() - failedReplays - inCases.failed();
     FailureRate regular = inCases.plus(new FailureRate(inOtherScenarios, inOtherScenarios));
     return finding.with(
-        finding.history().plus(new FindingHistory.Entry(tonight, status, regular, replays)));
+        finding
+            .history()
+            .plus(
+                new FindingHistory.Entry(
+                    tonight,
+                    status,
+                    regular,
+                    replays,
+                    matcher.risenUnder(finding.key()).map(Quarantine::description))));
   }
 
   /** If every failure is in a quarantined case, returns the first case's quarantine entry. */
@@ -255,11 +263,12 @@ public final class Triage {
           "the scenario of %s passes, but cases still fail like it; this is probably another bug."
               .formatted(fingerprint));
     }
-    if (wasQuarantined && matcher.hasRisen(finding.key())) {
-      warnings.add(
-          "%s shows far more often than before, so its quarantine does not count this time; another bug may be behind it."
-              .formatted(fingerprint));
-    }
+    matcher
+        .risenUnder(finding.key())
+        .ifPresent(entry ->
+            warnings.add(
+                "%s: accepted findings show far more often than before, so another bug may be behind %s. To accept that, too, change the entry's reason or date."
+                    .formatted(entry.location(), fingerprint)));
     if (!wasQuarantined && findOwnQuarantine(failures).isEmpty()) {
       findCaseQuarantine(failures)
           .ifPresent(entry ->

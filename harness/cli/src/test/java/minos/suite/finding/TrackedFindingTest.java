@@ -47,7 +47,8 @@ class TrackedFindingTest {
                   night(number++),
                   FindingStatus.valueOf(words[0]),
                   rate(words[1]),
-                  rate(words[2])));
+                  rate(words[2]),
+                  Optional.empty()));
     }
     var span =
         new TrackedFinding.Span(
@@ -109,15 +110,19 @@ class TrackedFindingTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "true | 50/100 | NEW 10/100 0/0",
-        "false | 30/100 | NEW 10/100 0/0",
-        "false | 50/100 | NEW 10/1000 0/0; KNOWN 50/100 0/0",
-        "true | 50/100 | NEW 10/100 0/0; KNOWN 0/1 0/0",
-        "true | 50/100 | NEW 90/100 0/0; RETURNED 10/100 0/0",
+        "11/17 | 4/18 | 0.0134",
+        "3/4 | 1/4 | 0.2429",
+        "1/10 | 15/1000 | 0.1482",
       })
-  void rises_only_far_beyond_its_rate_since_the_last_rise(
-      boolean isRise, String tonight, String nights) {
-    assertEquals(isRise, tracked(seen(MISSING), nights).isRiseTo(rate(tonight)));
+  void has_a_higher_rate_than_another_by_Fishers_test(String one, String other, double chance) {
+    assertTrue(rate(one).exceeds(rate(other), chance + 0.0002));
+    assertFalse(rate(one).exceeds(rate(other), chance - 0.0002));
+  }
+
+  @Test
+  void has_a_higher_rate_only_with_twice_the_odds_however_many_runs_there_are() {
+    assertFalse(rate("15000/100000").exceeds(rate("10000/100000"), 0.01));
+    assertTrue(rate("20000/100000").exceeds(rate("10000/100000"), 0.01));
   }
 
   @Test

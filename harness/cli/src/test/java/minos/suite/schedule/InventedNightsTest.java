@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class InventedNightsTest {
   private static final List<String> WORKLOADS = List.of("register", "queue");
   private static final Job PLAIN =
-      new Job(List.of("register"), 40, 1, Optional.empty(), false, false, false);
+      new Job(List.of("register"), 19, 1, Optional.empty(), false, false, false);
 
   @Test
   void hide_no_bug_and_see_each_fix() {
@@ -103,7 +103,7 @@ class InventedNightsTest {
             .allMatch(
                 it -> store.quarantine.stream().anyMatch(entry -> entry.covers("raft-kv", it)));
     boolean isReportedAgain =
-        report.findingSummary().warnings().stream().anyMatch(it -> it.contains("far more often"))
+        reportsRise(report)
             || report.findingSummary().findings().stream()
                 .anyMatch(it -> it.status() == FindingStatus.RETURNED);
     if (!areAllAccepted || !isReportedAgain) {
@@ -157,19 +157,32 @@ class InventedNightsTest {
     assertTrue(2 * whole >= firstAttempts.size(), "half of the cases keep every fault");
   }
 
+  /**
+   * The score of the test for a rise: suites of a gate's size, in which both bugs have the same
+   * three causes.
+   */
   @Test
-  void report_a_second_bug_with_an_accepted_cause_once_by_its_rate() {
-    InventedStore store = new InventedStore(new SplittableRandom(1));
-    store.bugs.add(new Bug("skipped", "register", "kill", 0.1));
-    store.play(PLAIN);
-    acceptAll(store);
-    for (int night = 0; night < 10; night++) {
-      assertEquals(0, store.play(PLAIN).count(CaseStatus.VIOLATION));
+  void report_a_second_bug_with_accepted_causes_by_its_rate() {
+    List<String> causes = List.of("skipped", "stale", "lost");
+    int needlessAlarms = 0;
+    int noticed = 0;
+    for (int seed = 0; seed < 100; seed++) {
+      InventedStore store = new InventedStore(new SplittableRandom(seed));
+      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "kill", 0.05)));
+      for (int night = 0; night < 10; night++) {
+        needlessAlarms += reportsRise(store.play(PLAIN)) ? 1 : 0;
+        acceptAll(store);
+      }
+      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "kill", 0.25)));
+      noticed += reportsRise(store.play(PLAIN)) ? 1 : 0;
     }
+    String score = noticed + " of 100 noticed, " + needlessAlarms + " of 1,000 needless alarms";
+    System.out.println(score);
+    assertTrue(noticed >= 85 && needlessAlarms <= 50, score);
+  }
 
-    store.bugs.add(new Bug("skipped", "register", "kill", 0.8));
-
-    assertEquals(1, store.play(PLAIN).verdict().exitCode());
-    assertEquals(0, store.play(PLAIN).count(CaseStatus.VIOLATION));
+  private static boolean reportsRise(SuiteReport report) {
+    return report.findingSummary().warnings().stream()
+        .anyMatch(it -> it.contains("far more often"));
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.json.JsonTrees;
 import minos.outcome.Cause;
 import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
@@ -31,6 +32,7 @@ import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
+import minos.suite.report.FindingJson;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -52,9 +54,19 @@ class QuarantineLimitsTest {
   private int night(CaseReport... cases) {
     Triage.Result result =
         Triage.classify(memory, SampleNights.report(++nights, quarantine, cases), Optional.empty());
-    memory = result.memory();
+    memory =
+        new FindingMemory(
+            result.memory().findings().stream()
+                .map(QuarantineLimitsTest::withStoredHistory)
+                .toList(),
+            result.memory().passedRuns());
     last = result.report();
     return last.verdict().exitCode();
+  }
+
+  private static TrackedFinding withStoredHistory(TrackedFinding finding) {
+    return finding.with(
+        FindingJson.readFinding(JsonTrees.parseTrusted(FindingJson.format(finding))).history());
   }
 
   private FindingMatcher matcher(CaseReport... cases) {
@@ -96,14 +108,48 @@ class QuarantineLimitsTest {
   }
 
   @Test
-  void does_not_count_in_the_one_night_in_which_the_rate_of_a_cause_rises() {
+  void does_not_count_after_a_rise_until_its_entry_changes() {
     accept(GAP);
-    assertEquals(0, night(failed(GAP), passed(50)));
+    assertEquals(0, night(failed(GAP), passed(500)));
 
     assertEquals(1, night(often(GAP)));
     assertWarnings("far more often");
+    assertEquals(1, night(often(GAP)));
+    assertEquals(0, night(failed(GAP), passed(50)));
+    assertEquals(1, night(often(GAP)));
+
+    pasteAgain();
+    assertEquals(0, night(often(GAP)));
     assertEquals(0, night(often(GAP)));
     assertWarnings();
+  }
+
+  @Test
+  void accepts_a_rise_in_a_gate_that_saves_no_findings_if_its_entry_changes() {
+    accept(GAP);
+    night(failed(GAP), passed(50));
+    assertFalse(matcher(often(GAP)).quarantineOf(GAP).isPresent());
+
+    pasteAgain();
+    assertTrue(matcher(often(GAP)).quarantineOf(GAP).isPresent());
+  }
+
+  private void pasteAgain() {
+    quarantine.add(
+        new Quarantine(
+            quarantine.getLast().target(), "storage", "#1, #2", LocalDate.MAX, "n.yaml:10"));
+  }
+
+  @Test
+  void does_not_count_if_accepted_causes_rise_together() {
+    Occurrence stale =
+        seen(new Symptom("raft-kv", MISSING.kind(), new Signature("stale", List.of()), false));
+    accept(GAP);
+    accept(stale);
+    night(failed(GAP), failed(stale), passed(20));
+
+    assertEquals(1, night(failed(GAP), failed(GAP), failed(stale), failed(stale), passed(3)));
+    assertWarnings(GAP.key().fingerprint(), stale.key().fingerprint());
   }
 
   @Test
