@@ -90,6 +90,10 @@ public final class Symptoms {
     if (bySymptom.isEmpty()) {
       bySymptom.put(smallestFirst.getFirst().certificate().anomalyName(), smallestFirst.getFirst());
     }
+    smallestFirst.stream()
+        .flatMap(it -> LaterUnwrittenValue.after(it.refused(), operations).stream())
+        .findFirst()
+        .ifPresent(it -> bySymptom.putIfAbsent(UNWRITTEN_VALUE, it));
     return bySymptom.entrySet().stream()
         .map(each ->
             genericFinding.with(

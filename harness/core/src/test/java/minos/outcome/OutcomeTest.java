@@ -79,7 +79,9 @@ class OutcomeTest {
     "w1 r r, lost write",
     "w1 w2 r1 r1, lost write",
     "w1 r r1, stale read",
-    "w1 w2 r1 r2, stale read"
+    "w1 w2 r1 r2, stale read",
+    "w1 r r1 w2 r7, stale read; a value out of nowhere",
+    "w1 r r1 w2 r0 r2, stale read"
   })
   void tells_a_lost_write_from_a_stale_read_by_whether_the_value_returns(
       String steps, String symptom) {
@@ -111,7 +113,8 @@ class OutcomeTest {
         symptom.equals("lost write"),
         Symptoms.readOfLostWrite(outcome.findings().getFirst()).isPresent());
     assertEquals(
-        List.of(symptom), outcome.findings().stream().map(it -> it.signature().reason()).toList());
+        List.of(symptom.split("; ", -1)),
+        outcome.findings().stream().map(it -> it.signature().reason()).toList());
   }
 
   @ParameterizedTest
