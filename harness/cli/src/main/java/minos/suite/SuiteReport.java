@@ -160,7 +160,7 @@ public record SuiteReport(
             .toList();
     if (request.shard().isEmpty() && statuses.equals(List.of(CaseStatus.QUARANTINED))) {
       return List.of(
-          "No case has passed, since quarantined failures ended them all; fix the most frequent"
+          "No case has passed, since quarantined failures ended all that ran; fix the most frequent"
               + " one.");
     }
     return request

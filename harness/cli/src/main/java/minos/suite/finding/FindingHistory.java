@@ -67,6 +67,30 @@ public record FindingHistory(List<Entry> nights) {
     return new FindingHistory(nights.subList(lastFailureIndex() + 1, nights.size()));
   }
 
+  /** The replays of the nights after the last one in which a replay failed. */
+  int passedReplaysInARow() {
+    return nights.stream()
+        .skip(lastIndexOf(it -> it.replays().failed() > 0) + 1L)
+        .mapToInt(it -> it.replays().runs())
+        .sum();
+  }
+
+  /** For a new scenario, of which the passes of the former one say nothing. */
+  public FindingHistory withoutPassedReplays() {
+    return new FindingHistory(
+        nights.stream()
+            .map(it ->
+                it.replays().failed() > 0
+                    ? it
+                    : new Entry(
+                        it.night(),
+                        it.status(),
+                        it.regularRuns(),
+                        FailureRate.NONE,
+                        it.risenUnder()))
+            .toList());
+  }
+
   /** The latest night in which the finding was declared gone. */
   public Optional<Night> lastNightDeclaredGone() {
     return nights.reversed().stream()

@@ -74,7 +74,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
         : Optional.empty();
   }
 
-  private List<PassedRuns> passedRunsOf(String store) {
+  public List<PassedRuns> passedRunsOf(String store) {
     return passedRuns.stream().filter(it -> it.store().equals(store)).toList();
   }
 }

@@ -55,9 +55,23 @@ public record TrackedFinding(
     return entry.casePattern().isPresent() && quarantine.equals(Optional.of(entry.description()));
   }
 
-  /** Whether a replay of the scenario has ever failed. */
+  /** Whether the scenario has failed, and had not stopped failing before the cases did. */
   public boolean isReproducible() {
-    return sampleOccurrence.scenario().isPresent() && replayFailureRate().failed() > 0;
+    return sampleOccurrence.scenario().isPresent()
+        && replayFailureRate().failed() > 0
+        && history.failingPeriod().passedReplaysInARow() < replaysToRuleOut();
+  }
+
+  /**
+   * Whether the bug of the scenario is fixed after so many further passes, even if cases have
+   * failed meanwhile.
+   */
+  public boolean isScenarioRuledOutBy(int passes) {
+    return history.sinceNewOrReturned().passedReplaysInARow() + passes >= replaysToRuleOut();
+  }
+
+  private long replaysToRuleOut() {
+    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK);
   }
 
   /**
@@ -73,8 +87,7 @@ public record TrackedFinding(
 
   /** How many more replays must pass before the finding counts as gone. */
   public long replaysUntilGone() {
-    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
-        - passedReplayCount();
+    return replaysToRuleOut() - passedReplayCount();
   }
 
   /** The number of replays that have passed since the last failure. */
@@ -122,7 +135,10 @@ public record TrackedFinding(
   }
 
   private FailureRate replayFailureRate() {
-    return sampleOccurrence.scenarioFailureRate().plus(history.failingPeriod().sum(Entry::replays));
+    FindingHistory failing = history.failingPeriod();
+    FailureRate all = sampleOccurrence.scenarioFailureRate().plus(failing.sum(Entry::replays));
+    // The latest passes may follow a fix, while another bug fails the cases.
+    return new FailureRate(all.failed(), all.runs() - failing.passedReplaysInARow());
   }
 
   public TrackedFinding with(FindingHistory other) {

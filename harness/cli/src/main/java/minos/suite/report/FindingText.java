@@ -137,7 +137,11 @@ public record FindingText(TrackedFinding finding) {
    */
   public Map<String, String> nextSteps(SuiteReport report) {
     Map<String, String> steps = new LinkedHashMap<>();
-    if (finding.isOpen() && finding.quarantine().isEmpty() && !finding.isProbablyFixed()) {
+    boolean wasTested = finding.history().nights().getLast().totalRate().runs() > 0;
+    if (wasTested
+        && finding.isOpen()
+        && finding.quarantine().isEmpty()
+        && !finding.isProbablyFixed()) {
       report
           .findingSummary()
           .folder()

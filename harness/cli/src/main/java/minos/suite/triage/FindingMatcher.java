@@ -71,8 +71,8 @@ public final class FindingMatcher {
     accepted.clear();
     for (TrackedFinding finding : pastFindings.findings()) {
       quarantineOf(finding.sampleOccurrence())
-          .ifPresent(entry ->
-              accepted.add(new RateRises.Accepted(finding, entry, runs.caseRate(finding))));
+          .ifPresent(
+              entry -> accepted.add(RateRises.Accepted.of(finding, entry, runs, pastFindings)));
     }
     RateRises.among(accepted).forEach(it -> risen.put(it.finding().key(), it.entry()));
   }
@@ -169,9 +169,8 @@ public final class FindingMatcher {
         .filter(it ->
             !it.isOpen()
                 || (key.symptom().isBroad()
-                    && it.isReproducible()
                     && replays.failed() == 0
-                    && replays.runs() >= Math.max(1, it.replaysUntilGone())))
+                    && it.isScenarioRuledOutBy(replays.runs())))
         .isPresent();
   }
 

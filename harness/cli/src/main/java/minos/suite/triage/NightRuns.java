@@ -53,12 +53,7 @@ final class NightRuns {
    * trigger.
    */
   FailureRate caseRate(TrackedFinding finding) {
-    List<CaseSetup> failedTonight =
-        failures(finding.key()).stream()
-            .map(Failure::testCase)
-            .filter(it -> it.replay().isEmpty())
-            .map(SuiteCase::setup)
-            .toList();
+    List<CaseSetup> failedTonight = failedSetups(finding.key());
     Predicate<SuiteCase> isAlike =
         it ->
             it.replay().isEmpty()
@@ -69,6 +64,15 @@ final class NightRuns {
         passedRuns(finding.store(), isAlike)
             .countWithFaults(example.isMinimal() ? example.faultGroups() : List.of());
     return new FailureRate(failedTonight.size(), failedTonight.size() + passed);
+  }
+
+  /** One for each failure in a regular case. */
+  List<CaseSetup> failedSetups(FindingKey key) {
+    return failures(key).stream()
+        .map(Failure::testCase)
+        .filter(it -> it.replay().isEmpty())
+        .map(SuiteCase::setup)
+        .toList();
   }
 
   PassedRuns passedRuns(String store, Predicate<SuiteCase> caseFilter) {

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import minos.quarantine.Quarantine;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
+import minos.suite.finding.FindingMemory;
+import minos.suite.finding.PassedRuns;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
@@ -25,7 +27,29 @@ final class RateRises {
 
   private RateRises() {}
 
-  record Accepted(TrackedFinding finding, Quarantine entry, FailureRate tonight) {
+  /**
+   * A finding with the entry that accepts it.
+   *
+   * @param widerPasses the earlier passes to count in place of the finding's own; may be empty
+   */
+  record Accepted(
+      TrackedFinding finding, Quarantine entry, FailureRate tonight, List<PassedRuns> widerPasses) {
+
+    /**
+     * A finding's own rate is that in cases like its failed ones. If it spreads to others, all
+     * cases count.
+     */
+    static Accepted of(
+        TrackedFinding finding, Quarantine entry, NightRuns runs, FindingMemory past) {
+      FailureRate rate = runs.caseRate(finding);
+      if (runs.failedSetups(finding.key()).stream().allMatch(finding::couldShowIn)) {
+        return new Accepted(finding, entry, rate, /* widerPasses= */ List.of());
+      }
+      PassedRuns passed = runs.passedRuns(finding.store(), it -> it.replay().isEmpty());
+      return new Accepted(
+          finding, entry, withPasses(rate, passed), past.passedRunsOf(finding.store()));
+    }
+
     /** Changing the entry accepts the present rate, also in a gate that saves no findings. */
     boolean hasChangedEntry() {
       return finding.quarantine().filter(it -> !it.equals(entry.description())).isPresent();
@@ -80,8 +104,17 @@ final class RateRises {
         }
       }
     }
+    group.stream()
+        .flatMap(it -> it.widerPasses().stream())
+        .forEach(passed ->
+            rates.computeIfPresent(
+                passed.night().started(), (any, rate) -> withPasses(rate, passed)));
     rates.keySet().removeAll(notAccepted);
     return rates.values();
+  }
+
+  private static FailureRate withPasses(FailureRate rate, PassedRuns passed) {
+    return new FailureRate(rate.failed(), rate.failed() + passed.total());
   }
 
   /** The findings of a night fail different runs, but share those that pass. */

@@ -105,15 +105,7 @@ public final class Triage {
     FindingStatus status = history.statusIfSeen();
     Optional<Span> before =
         known.filter(any -> !status.isNewOrReturned()).map(TrackedFinding::span);
-    List<CaseSetup> setups =
-        Stream.concat(
-                before.stream().flatMap(it -> it.failedSetups().stream()),
-                matchingFailures.stream()
-                    .map(Failure::testCase)
-                    .filter(it -> it.replay().isEmpty())
-                    .map(SuiteCase::setup))
-            .distinct()
-            .toList();
+    List<CaseSetup> setups = failedSetups(key, before.map(Span::failedSetups).orElse(List.of()));
     Span spanSoFar =
         new Span(
             before.flatMap(Span::lastGoodCommit),
@@ -137,8 +129,23 @@ public final class Triage {
                 .map(Quarantine::description));
 
     TrackedFinding counted = withTonight(finding, status);
+    if (matchingFailures.stream()
+        .anyMatch(it -> it.occurrence().scenarioFailureRate().failed() > 0)) {
+      counted = counted.with(counted.history().withoutPassedReplays());
+    }
     return counted.with(
         new Span(previousMemory.lastGoodCommit(counted), spanSoFar.first(), tonight, setups));
+  }
+
+  private List<CaseSetup> failedSetups(FindingKey key, List<CaseSetup> earlier) {
+    if (matcher.risenUnder(key).isPresent()) {
+      return earlier; // the next night must see the same spread
+    }
+    boolean isAnotherBug = matcher.wasFixed(key) && !runs.failedSetups(key).isEmpty();
+    return Stream.concat(
+            earlier.stream().filter(any -> !isAnotherBug), runs.failedSetups(key).stream())
+        .distinct()
+        .toList();
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
@@ -258,9 +265,16 @@ public final class Triage {
     boolean wasQuarantined =
         previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
     List<Failure> failures = runs.failures(finding.key());
-    if (wasQuarantined && !failures.isEmpty() && matcher.wasFixed(finding.key())) {
+    boolean hasEntry =
+        wasQuarantined
+            || report.findingSummary().quarantine().stream()
+                .anyMatch(it -> it.covers(finding.store(), fingerprint));
+    if (hasEntry
+        && finding.status() == FindingStatus.KNOWN
+        && !failures.isEmpty()
+        && matcher.wasFixed(finding.key())) {
       warnings.add(
-          "the scenario of %s passes, but cases still fail like it; this is probably another bug."
+          "the scenario of %s passes, but cases still fail like it; this is probably another bug. Its quarantine counts again once a night has shrunk that one."
               .formatted(fingerprint));
     }
     matcher

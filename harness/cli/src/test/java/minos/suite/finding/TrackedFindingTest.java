@@ -100,9 +100,9 @@ class TrackedFindingTest {
 
   @Test
   void that_fails_every_other_replay_is_probably_fixed_after_four_passes() {
-    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 0/10; KNOWN 0/0 0/3").isProbablyFixed());
-    assertTrue(tracked(shrunk(CRASH), "NEW 1/1 0/10; KNOWN 0/0 0/4").isProbablyFixed());
-    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 0/10; GONE 0/0 0/40").isProbablyFixed());
+    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/3").isProbablyFixed());
+    assertTrue(tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/4").isProbablyFixed());
+    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 5/20; GONE 0/0 0/40").isProbablyFixed());
     assertFalse(tracked(seen(CRASH), "NEW 1/1 0/0").isReproducible());
   }
 

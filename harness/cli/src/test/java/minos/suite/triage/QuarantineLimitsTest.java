@@ -12,27 +12,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import minos.json.JsonTrees;
 import minos.outcome.Cause;
-import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
 import minos.suite.SampleCases;
 import minos.suite.SuiteCase;
-import minos.suite.SuiteReport;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
-import minos.suite.report.FindingJson;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -40,64 +32,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A quarantine")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class QuarantineLimitsTest {
-  private static final Symptom SKIPPED =
-      new Symptom("raft-kv", MISSING.kind(), new Signature("skipped", List.of()), false);
-  private static final Occurrence GAP = shrunk(SKIPPED, "kill");
-
-  private final List<Quarantine> quarantine = new ArrayList<>();
-  private FindingMemory memory = FindingMemory.EMPTY;
-  private SuiteReport last = SampleCases.suite();
-  private int nights;
-
-  /** Returns the exit code. */
-  private int night(CaseReport... cases) {
-    Triage.Result result =
-        Triage.classify(memory, SampleNights.report(++nights, quarantine, cases), Optional.empty());
-    memory =
-        new FindingMemory(
-            result.memory().findings().stream()
-                .map(QuarantineLimitsTest::withStoredHistory)
-                .toList(),
-            result.memory().passedRuns());
-    last = result.report();
-    return last.verdict().exitCode();
-  }
-
-  private static TrackedFinding withStoredHistory(TrackedFinding finding) {
-    return finding.with(
-        FindingJson.readFinding(JsonTrees.parseTrusted(FindingJson.format(finding))).history());
-  }
-
-  private FindingMatcher matcher(CaseReport... cases) {
-    return new FindingMatcher(memory, SampleNights.report(nights + 1, quarantine, cases));
-  }
-
-  private void accept(Occurrence finding) {
-    accept(new Quarantine.OneFinding(finding.key().fingerprint(), Optional.empty()));
-  }
-
-  private void accept(Quarantine.Target target) {
-    quarantine.add(new Quarantine(target, "storage", "#1", LocalDate.MAX, "n.yaml:9"));
-  }
-
-  private void assertWarnings(String... parts) {
-    List<String> warnings = last.findingSummary().warnings();
-    assertEquals(parts.length, warnings.size(), warnings::toString);
-    Stream.of(parts)
-        .forEach(it -> assertTrue(warnings.toString().contains(it), warnings::toString));
-  }
-
-  private TrackedFinding only() {
-    assertEquals(1, memory.findings().size());
-    return memory.findings().getFirst();
-  }
-
-  private static CaseReport[] often(Occurrence failure) {
-    return Stream.concat(Collections.nCopies(30, failed(failure)).stream(), Stream.of(passed(1)))
-        .toArray(CaseReport[]::new);
-  }
-
+class QuarantineLimitsTest extends QuarantinedNights {
   /** As version 0.5.0 would have taken it for a missing write. */
   private static Occurrence formerlyMissing(String... faults) {
     return seen(SKIPPED, faults).withFormerSignature(Optional.of(MISSING.signature()));
@@ -105,75 +40,6 @@ class QuarantineLimitsTest {
 
   private static CaseReport inRenamedStore(Occurrence... failures) {
     return SampleCases.report(SampleCases.real("kill", 1).withStoreName("renamed"), run(failures));
-  }
-
-  @Test
-  void does_not_count_after_a_rise_until_its_entry_changes() {
-    accept(GAP);
-    assertEquals(0, night(failed(GAP), passed(500)));
-
-    assertEquals(1, night(often(GAP)));
-    assertWarnings("far more often");
-    assertEquals(1, night(often(GAP)));
-    assertEquals(0, night(failed(GAP), passed(50)));
-    assertEquals(1, night(often(GAP)));
-
-    pasteAgain();
-    assertEquals(0, night(often(GAP)));
-    assertEquals(0, night(often(GAP)));
-    assertWarnings();
-  }
-
-  @Test
-  void accepts_a_rise_in_a_gate_that_saves_no_findings_if_its_entry_changes() {
-    accept(GAP);
-    night(failed(GAP), passed(50));
-    assertFalse(matcher(often(GAP)).quarantineOf(GAP).isPresent());
-
-    pasteAgain();
-    assertTrue(matcher(often(GAP)).quarantineOf(GAP).isPresent());
-  }
-
-  private void pasteAgain() {
-    quarantine.add(
-        new Quarantine(
-            quarantine.getLast().target(), "storage", "#1, #2", LocalDate.MAX, "n.yaml:10"));
-  }
-
-  @Test
-  void does_not_count_if_accepted_causes_rise_together() {
-    Occurrence stale =
-        seen(new Symptom("raft-kv", MISSING.kind(), new Signature("stale", List.of()), false));
-    accept(GAP);
-    accept(stale);
-    night(failed(GAP), failed(stale), passed(20));
-
-    assertEquals(1, night(failed(GAP), failed(GAP), failed(stale), failed(stale), passed(3)));
-    assertWarnings(GAP.key().fingerprint(), stale.key().fingerprint());
-  }
-
-  @Test
-  void of_a_crash_counts_at_any_rate() {
-    accept(seen(CRASH));
-    night(failed(seen(CRASH)), passed(50));
-
-    assertEquals(0, night(often(seen(CRASH))));
-  }
-
-  @Test
-  void ends_only_when_enough_replays_of_its_scenario_have_passed() {
-    accept(GAP);
-    night(failed(GAP));
-
-    assertTrue(matcher(replays(GAP, 3, run())).quarantineOf(GAP).isPresent());
-    assertTrue(
-        matcher(replays(GAP, 9, run()), replays(GAP, 1, run(GAP))).quarantineOf(GAP).isPresent());
-    assertFalse(
-        matcher(replays(GAP, 4, run()), replays(GAP, 1, run(seen(CRASH))))
-            .quarantineOf(GAP)
-            .isPresent());
-    assertEquals(1, night(replays(GAP, 4, run()), failed(GAP)));
-    assertWarnings("probably another bug");
   }
 
   @Test
@@ -317,9 +183,7 @@ class QuarantineLimitsTest {
     night(failed(seen(SKIPPED)), failed(seen(SKIPPED)));
     CaseReport alike = passed(200);
 
-    night(
-        new CaseReport(
-            alike.testCase().with("workload", "queue"), alike.status(), "", alike.attempts()));
+    night(inQueues(alike));
     assertTrue(only().isOpen());
     night(alike);
     assertFalse(only().isOpen());
