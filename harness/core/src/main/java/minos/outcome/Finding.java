@@ -114,11 +114,12 @@ public record Finding(
   /**
    * No way of a write explains a value that nobody wrote, so an accepted cause must not hide one.
    */
+  public Optional<Cause> applicableCause() {
+    return evidence.cause().filter(any -> !signature.reason().equals(Symptoms.UNWRITTEN_VALUE));
+  }
+
   public Optional<Signature> causeSignature() {
-    return evidence
-        .cause()
-        .filter(any -> !signature.reason().equals(Symptoms.UNWRITTEN_VALUE))
-        .flatMap(it -> it.kind().signature());
+    return applicableCause().flatMap(it -> it.kind().signature());
   }
 
   /** What the finding looks like, if many bugs look the same. */

@@ -87,8 +87,11 @@ public final class Symptoms {
     smallestFirst.forEach(counterexample ->
         symptom(counterexample, operations)
             .ifPresent(name -> bySymptom.putIfAbsent(name, counterexample)));
-    if (bySymptom.isEmpty()) {
-      bySymptom.put(smallestFirst.getFirst().certificate().anomalyName(), smallestFirst.getFirst());
+    if (Set.of(UNWRITTEN_VALUE).containsAll(bySymptom.keySet())) {
+      smallestFirst.stream()
+          .filter(it -> !it.certificate().anomalyName().equals(UNWRITTEN_VALUE))
+          .findFirst()
+          .ifPresent(it -> bySymptom.put(it.certificate().anomalyName(), it));
     }
     smallestFirst.stream()
         .flatMap(it -> LaterUnwrittenValue.after(it.refused(), operations).stream())

@@ -30,7 +30,7 @@ final class OutcomeJson {
   static void write(Outcome outcome, ObjectNode root) {
     ArrayNode findingsJson = root.putArray(FINDINGS);
     // A run has one cause. Beside its further contradictions, it would seem to explain them, too.
-    Set<Optional<Signature>> writtenCauses = new HashSet<>();
+    Set<Cause> writtenCauses = new HashSet<>();
     for (Finding finding : outcome.distinctFindings()) {
       ObjectNode node =
           findingsJson
@@ -42,8 +42,8 @@ final class OutcomeJson {
       finding.signature().frames().forEach(node.putArray("frames")::add);
       finding.evidence().node().ifPresent(name -> node.put("node", name));
       finding.evidence().nanos().ifPresent(nanos -> node.put("nanos", nanos));
-      Optional<Cause> cause = finding.evidence().cause();
-      if (cause.isPresent() && writtenCauses.add(finding.causeSignature())) {
+      Optional<Cause> cause = finding.applicableCause();
+      if (cause.isPresent() && writtenCauses.add(cause.get())) {
         ObjectNode causeJson = node.putObject("cause");
         write(cause.get(), causeJson);
         finding.causeSignature().ifPresent(it -> causeJson.put("fingerprint", it.fingerprint()));

@@ -236,7 +236,7 @@ public final class CaseRunResultFactory {
             new Occurrence(
                     symptom,
                     finding.summary()
-                        + finding.evidence().cause().map(it -> "\n" + it.sentence()).orElse(""),
+                        + finding.applicableCause().map(it -> "\n" + it.sentence()).orElse(""),
                     faultGroups(finished.faults(), seenAtNanos(finding)))
                 .withFormerSignature(Symptom.formerSignature(finding, workload(finished))));
       }

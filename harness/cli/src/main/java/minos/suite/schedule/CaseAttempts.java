@@ -65,8 +65,7 @@ final class CaseAttempts {
 
   private TriggerAvoidance avoidance(int index) {
     return avoidanceByStore.computeIfAbsent(
-        config.cases().get(index).store(),
-        store -> new TriggerAvoidance(config.matcher().usualRate(store)));
+        config.cases().get(index).store(), any -> new TriggerAvoidance());
   }
 
   /** The cases with at least one attempt. */

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
-import minos.suite.finding.FailureRate;
 
 /**
  * Chooses the faults that a run of one store goes without. Every fault stays, unless accepted
@@ -17,18 +16,10 @@ final class TriggerAvoidance {
   /** For each accepted failure, the fault groups that may have caused it. */
   private final List<List<String>> suspects = new ArrayList<>();
 
-  /** Many failures may then be a second bug, whose rate would not rise without its trigger. */
-  private final boolean areFailuresUsuallyRare;
-
   private int fullRuns;
   private int failedFullRuns;
   private int reducedCases;
   private boolean hasPassed;
-
-  TriggerAvoidance(FailureRate usual) {
-    // A third, since avoidance has lowered the rates of earlier nights.
-    this.areFailuresUsuallyRare = 3 * usual.failed() < usual.runs();
-  }
 
   /** Notes a run that has ended, with the suspected groups of each accepted failure in it. */
   void add(boolean isFullFirstAttempt, boolean isValid, List<List<String>> suspectedGroups) {
@@ -42,7 +33,7 @@ final class TriggerAvoidance {
 
   /** The groups to omit from the first run of a case; none for at least half of the cases. */
   List<String> takeForNewCase() {
-    if (areFailuresUsuallyRare || 2 * failedFullRuns <= fullRuns || reducedCases >= fullRuns) {
+    if (2 * failedFullRuns <= fullRuns || reducedCases >= fullRuns) {
       return List.of();
     }
     reducedCases++;

@@ -3,7 +3,6 @@ package minos.suite.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import minos.suite.finding.FailureRate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The trigger of an accepted finding")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class TriggerAvoidanceTest {
-  private final TriggerAvoidance avoidance = new TriggerAvoidance(FailureRate.NONE);
+  private final TriggerAvoidance avoidance = new TriggerAvoidance();
 
   @ParameterizedTest
   @CsvSource({"1, 50", "2, 0", "9, 0"})
