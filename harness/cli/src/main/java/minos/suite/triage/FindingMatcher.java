@@ -40,7 +40,7 @@ public final class FindingMatcher {
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
   // These cover only the current suite run.
-  private final List<RateRises.Accepted> accepted = new ArrayList<>();
+
   private final Map<FindingKey, Quarantine> risen = new HashMap<>();
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Set<FindingKey> shrunkKeys = new HashSet<>();
@@ -68,13 +68,14 @@ public final class FindingMatcher {
   public void compareRates(SuiteReport report) {
     NightRuns runs = new NightRuns(report, this::keyOf);
     risen.clear();
-    accepted.clear();
+    List<RateRises.Accepted> accepted = new ArrayList<>();
     for (TrackedFinding finding : pastFindings.findings()) {
       quarantineOf(finding.sampleOccurrence())
-          .ifPresent(
-              entry -> accepted.add(RateRises.Accepted.of(finding, entry, runs, pastFindings)));
+          .ifPresent(entry -> accepted.add(new RateRises.Accepted(finding, entry)));
     }
-    RateRises.among(accepted).forEach(it -> risen.put(it.finding().key(), it.entry()));
+    new RateRises(runs, pastFindings)
+        .among(accepted)
+        .forEach(it -> risen.put(it.finding().key(), it.entry()));
   }
 
   /**
@@ -83,12 +84,6 @@ public final class FindingMatcher {
    */
   Optional<Quarantine> risenUnder(FindingKey key) {
     return Optional.ofNullable(risen.get(key));
-  }
-
-  /** How many runs of a store its accepted findings have ended in earlier nights. */
-  public FailureRate usualRate(String store) {
-    return RateRises.usualRate(
-        accepted.stream().filter(it -> it.finding().store().equals(store)).toList());
   }
 
   /**

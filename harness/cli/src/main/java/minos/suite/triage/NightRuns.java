@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -73,6 +74,13 @@ final class NightRuns {
         .filter(it -> it.replay().isEmpty())
         .map(SuiteCase::setup)
         .toList();
+  }
+
+  /** The groups of faults that came before each failure of a finding; empty without a failure. */
+  Optional<List<String>> commonFaultGroups(FindingKey key) {
+    return failures(key).stream()
+        .map(it -> it.occurrence().possibleCauses())
+        .reduce((one, other) -> one.stream().filter(other::contains).toList());
   }
 
   PassedRuns passedRuns(String store, Predicate<SuiteCase> caseFilter) {

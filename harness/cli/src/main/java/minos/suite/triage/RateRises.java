@@ -1,13 +1,12 @@
 package minos.suite.triage;
 
 import java.time.Instant;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import minos.quarantine.Quarantine;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
@@ -25,44 +24,28 @@ final class RateRises {
   private static final double RISK_ALONE = 0.005;
   private static final double RISK_TOGETHER = 0.025;
 
-  private RateRises() {}
+  private final NightRuns runs;
+  private final FindingMemory past;
 
-  /**
-   * A finding with the entry that accepts it.
-   *
-   * @param widerPasses the earlier passes to count in place of the finding's own; may be empty
-   */
-  record Accepted(
-      TrackedFinding finding, Quarantine entry, FailureRate tonight, List<PassedRuns> widerPasses) {
+  RateRises(NightRuns runs, FindingMemory past) {
+    this.runs = runs;
+    this.past = past;
+  }
 
-    /**
-     * A finding's own rate is that in cases like its failed ones. If it spreads to others, all
-     * cases count.
-     */
-    static Accepted of(
-        TrackedFinding finding, Quarantine entry, NightRuns runs, FindingMemory past) {
-      FailureRate rate = runs.caseRate(finding);
-      if (runs.failedSetups(finding.key()).stream().allMatch(finding::couldShowIn)) {
-        return new Accepted(finding, entry, rate, /* widerPasses= */ List.of());
-      }
-      PassedRuns passed = runs.passedRuns(finding.store(), it -> it.replay().isEmpty());
-      return new Accepted(
-          finding, entry, withPasses(rate, passed), past.passedRunsOf(finding.store()));
-    }
-
+  record Accepted(TrackedFinding finding, Quarantine entry) {
     /** Changing the entry accepts the present rate, also in a gate that saves no findings. */
     boolean hasChangedEntry() {
       return finding.quarantine().filter(it -> !it.equals(entry.description())).isPresent();
     }
   }
 
-  static List<Accepted> among(List<Accepted> accepted) {
+  List<Accepted> among(List<Accepted> accepted) {
     List<Accepted> compared =
         accepted.stream()
             .filter(it -> it.finding().key().symptom().isBroad() && !it.hasChangedEntry())
             .toList();
     return compared.stream()
-        .filter(it -> it.tonight().failed() > 0)
+        .filter(it -> !runs.failedSetups(it.finding().key()).isEmpty())
         .filter(it ->
             hasRisen(List.of(it), RISK_ALONE) || hasRisen(ofSameKind(it, compared), RISK_TOGETHER))
         .toList();
@@ -77,24 +60,50 @@ final class RateRises {
         .toList();
   }
 
-  private static boolean hasRisen(List<Accepted> group, double risk) {
-    FailureRate tonight =
-        group.stream().map(Accepted::tonight).reduce(FailureRate.NONE, RateRises::together);
-    return tonight.exceeds(usualRate(group), risk);
-  }
+  private boolean hasRisen(List<Accepted> group, double risk) {
+    List<TrackedFinding> findings = group.stream().map(Accepted::finding).toList();
+    String store = findings.getFirst().store();
 
-  /** The rate of some findings together, since their last accepted rise. */
-  static FailureRate usualRate(List<Accepted> group) {
+    Map<Instant, FailureRate> nights = acceptedNights(group);
     FailureRate usual = FailureRate.NONE;
-    for (FailureRate night : acceptedNights(group)) {
-      usual = night.exceeds(usual, RISK_TOGETHER) ? night : usual.plus(night);
+    for (PassedRuns passed : past.passedRunsOf(store)) {
+      FailureRate stored = nights.get(passed.night().started());
+      if (stored != null) {
+        FailureRate night = withComparablePasses(stored, passed, findings);
+        usual = night.exceeds(usual, risk) ? night : usual.plus(night);
+      }
     }
-    return usual;
+
+    FailureRate tonight =
+        findings.stream().map(runs::caseRate).reduce(FailureRate.NONE, RateRises::together);
+    return withComparablePasses(
+            tonight, runs.passedRuns(store, it -> it.replay().isEmpty()), findings)
+        .exceeds(usual, risk);
   }
 
-  /** Oldest first. A rise that nobody has accepted is left out, or running again would hide it. */
-  private static Collection<FailureRate> acceptedNights(List<Accepted> group) {
-    Map<Instant, FailureRate> rates = new TreeMap<>();
+  /**
+   * Counts only passes with the faults of tonight's failures, since a frequent bug makes runs go
+   * without them. A finding's own rate is that in cases like its failed ones; if it has spread to
+   * others, all cases count.
+   */
+  private FailureRate withComparablePasses(
+      FailureRate own, PassedRuns all, List<TrackedFinding> findings) {
+    int withFaults =
+        findings.stream()
+            .flatMap(it -> runs.commonFaultGroups(it.key()).stream())
+            .mapToInt(all::countWithFaults)
+            .max()
+            .orElse(0);
+    boolean hasSpread =
+        findings.stream()
+            .anyMatch(it -> !runs.failedSetups(it.key()).stream().allMatch(it::couldShowIn));
+    return new FailureRate(
+        own.failed(), own.failed() + (hasSpread ? withFaults : Math.min(withFaults, own.passed())));
+  }
+
+  /** A rise that nobody has accepted is left out, or running again would hide it. */
+  private static Map<Instant, FailureRate> acceptedNights(List<Accepted> group) {
+    Map<Instant, FailureRate> rates = new HashMap<>();
     Set<Instant> notAccepted = new HashSet<>();
     for (Accepted each : group) {
       for (FindingHistory.Entry night : each.finding().history().sinceNewOrReturned().nights()) {
@@ -104,17 +113,8 @@ final class RateRises {
         }
       }
     }
-    group.stream()
-        .flatMap(it -> it.widerPasses().stream())
-        .forEach(passed ->
-            rates.computeIfPresent(
-                passed.night().started(), (any, rate) -> withPasses(rate, passed)));
     rates.keySet().removeAll(notAccepted);
-    return rates.values();
-  }
-
-  private static FailureRate withPasses(FailureRate rate, PassedRuns passed) {
-    return new FailureRate(rate.failed(), rate.failed() + passed.total());
+    return rates;
   }
 
   /** The findings of a night fail different runs, but share those that pass. */

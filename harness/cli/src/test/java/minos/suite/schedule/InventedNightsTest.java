@@ -23,6 +23,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Nights with invented bugs, shards, kills and budgets")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -161,24 +163,26 @@ class InventedNightsTest {
    * The score of the test for a rise: suites of a gate's size, in which both bugs have the same
    * three causes.
    */
-  @Test
-  void report_a_second_bug_with_accepted_causes_by_its_rate() {
+  @ParameterizedTest(name = "beside a crash in {0} of the runs")
+  @CsvSource({"0, 95", "0.9, 70"})
+  void report_a_second_bug_with_accepted_causes_by_its_rate(double crashRate, int noticedMin) {
     List<String> causes = List.of("skipped", "stale", "lost");
     int needlessAlarms = 0;
     int noticed = 0;
     for (int seed = 0; seed < 100; seed++) {
       InventedStore store = new InventedStore(new SplittableRandom(seed));
-      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "kill", 0.05)));
+      store.bugs.add(new Bug("crash", "register", "power-loss", crashRate));
+      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "network", 0.05)));
       for (int night = 0; night < 10; night++) {
         needlessAlarms += reportsRise(store.play(PLAIN)) ? 1 : 0;
         acceptAll(store);
       }
-      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "kill", 0.25)));
+      causes.forEach(it -> store.bugs.add(new Bug(it, "register", "network", 0.25)));
       noticed += reportsRise(store.play(PLAIN)) ? 1 : 0;
     }
     String score = noticed + " of 100 noticed, " + needlessAlarms + " of 1,000 needless alarms";
     System.out.println(score);
-    assertTrue(noticed >= 85 && needlessAlarms <= 50, score);
+    assertTrue(noticed >= noticedMin && needlessAlarms <= 50, score);
   }
 
   private static boolean reportsRise(SuiteReport report) {

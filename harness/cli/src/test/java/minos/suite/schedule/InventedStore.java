@@ -56,7 +56,10 @@ final class InventedStore implements SuiteHost {
   record Bug(String cause, String workload, String group, double rate) {
     Symptom symptom() {
       return new Symptom(
-          "raft-kv", Finding.Kind.CONTRADICTION, new Signature(cause, List.of()), false);
+          "raft-kv",
+          cause.equals("crash") ? Finding.Kind.CRASH : Finding.Kind.CONTRADICTION,
+          new Signature(cause, List.of()),
+          false);
     }
 
     String fingerprint() {
