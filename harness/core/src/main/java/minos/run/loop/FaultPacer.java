@@ -221,12 +221,14 @@ final class FaultPacer {
   private boolean hasLateFault(long endNanos) {
     long lateAfterNanos = endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10);
     List<FaultRecord> faults = nemesis.records();
-    return plan.faults().kinds().stream()
-        .map(kind -> faults.stream().filter(fault -> kind.covers(fault.fault())).toList())
-        .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
-        .map(
-            ofKind -> Objects.requireNonNullElse(ofKind.getFirst().injectedNanos(), Long.MAX_VALUE))
-        .anyMatch(injectedNanos -> injectedNanos > lateAfterNanos);
+    // In overtime this runs after each event, so it begins with the few active faults.
+    return faults.stream()
+        .filter(it ->
+            !it.healed()
+                && Objects.requireNonNullElse(it.injectedNanos(), Long.MAX_VALUE) > lateAfterNanos)
+        .flatMap(late -> plan.faults().kinds().stream().filter(kind -> kind.covers(late.fault())))
+        .anyMatch(
+            kind -> faults.stream().filter(it -> kind.covers(it.fault())).limit(2).count() == 1);
   }
 
   /** See {@link FaultSchedule#shiftNanos}. */
