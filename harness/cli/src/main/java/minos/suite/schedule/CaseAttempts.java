@@ -94,8 +94,12 @@ final class CaseAttempts {
     if (testCase.replay().isPresent()) {
       return shouldReplayAgain(testCase, attempts(index));
     }
-    boolean hasRetryLeft =
-        !testCase.isSimulated() && attempts(index).size() <= config.suite().retries();
+    // An accepted failure leads to a run with fewer faults, which is no retry.
+    long tries =
+        attempts(index).stream()
+            .filter(it -> it.ending().isError() || !isAcceptedFailure(testCase, it))
+            .count();
+    boolean hasRetryLeft = !testCase.isSimulated() && tries <= config.suite().retries();
     boolean storeFailed = last.finding().isPresent() || last.metrics().wasUnavailable();
     return switch (last.ending()) {
       case INVALID -> false;
@@ -103,6 +107,11 @@ final class CaseAttempts {
       case UNKNOWN -> hasRetryLeft && (expectsBug || !storeFailed);
       case ERROR, FAULT_UNAVAILABLE -> hasRetryLeft;
     };
+  }
+
+  private boolean isAcceptedFailure(SuiteCase testCase, CaseRunResult run) {
+    return FindingMatcher.unexpectedOccurrences(testCase, run).stream()
+        .anyMatch(it -> config.matcher().quarantineOf(it).isPresent());
   }
 
   /**

@@ -2,8 +2,10 @@ package minos.suite.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import minos.quarantine.Quarantine;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.RequiredCases;
@@ -11,7 +13,9 @@ import minos.suite.SampleCases;
 import minos.suite.Suite;
 import minos.suite.SuiteCase;
 import minos.suite.finding.FindingMemory;
+import minos.suite.finding.Occurrence;
 import minos.suite.triage.FindingMatcher;
+import minos.suite.triage.SampleNights;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -37,6 +41,7 @@ class CaseAttemptsTest {
   private static final SuiteCase WITH_BUG =
       SampleCases.in("docker", "30s", "a", 1, SuiteCase.Expectation.INVALID);
 
+  private static final Occurrence ACCEPTED = SampleNights.seen(SampleNights.CRASH);
   private static final CaseRunResult UNKNOWN = SampleCases.attempt(Ending.UNKNOWN, "no fault");
   private static final CaseRunResult CRASHED =
       SampleCases.attempt(Ending.UNKNOWN, "SERVER FAILED: n1 exited with code 3")
@@ -45,6 +50,13 @@ class CaseAttemptsTest {
                   "server failed", "", "1a2b3c4d", Optional.empty(), Optional.empty(), List.of()));
 
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
+    Quarantine entry =
+        new Quarantine(
+            new Quarantine.OneFinding(ACCEPTED.key().fingerprint(), Optional.empty()),
+            "storage",
+            "#1",
+            LocalDate.MAX,
+            "n.yaml:9");
     CaseAttempts attempts =
         new CaseAttempts(
             new SuiteConfig(
@@ -54,7 +66,7 @@ class CaseAttemptsTest {
                 1,
                 false,
                 false,
-                new FindingMatcher(FindingMemory.EMPTY, SampleCases.suite())));
+                new FindingMatcher(FindingMemory.EMPTY, SampleNights.report(1, List.of(entry)))));
     for (CaseRunResult result : results) {
       attempts.add(0, result);
     }
@@ -66,6 +78,13 @@ class CaseAttemptsTest {
     assertEquals(true, isRetriedAfter(IN_CONTAINERS, UNKNOWN));
     assertEquals(false, isRetriedAfter(IN_CONTAINERS, UNKNOWN, UNKNOWN));
     assertEquals(false, isRetriedAfter(SampleCases.simulated("a", 1), UNKNOWN));
+  }
+
+  @Test
+  void keeps_its_retry_after_an_accepted_failure() {
+    assertEquals(true, isRetriedAfter(IN_CONTAINERS, SampleNights.run(ACCEPTED), UNKNOWN));
+    assertEquals(
+        false, isRetriedAfter(IN_CONTAINERS, SampleNights.run(ACCEPTED), UNKNOWN, UNKNOWN));
   }
 
   @Test
