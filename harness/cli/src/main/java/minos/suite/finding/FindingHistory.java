@@ -17,8 +17,8 @@ public record FindingHistory(List<Entry> nights) {
    * A finding's results in one night.
    *
    * @param regularRuns the failure rate in regular cases that could have triggered it
-   * @param replays the failure rate in replays of its scenario * @param risenUnder the description
-   *     of its quarantine entry, if a rise kept that from counting
+   * @param replays the failure rate in replays of its scenario
+   * @param risenUnder the description of its quarantine entry, if a rise kept that from counting
    */
   public record Entry(
       Night night,

@@ -121,13 +121,15 @@ public record TrackedFinding(
    * Whether enough runs have passed to rule the bug out, given its failure rate. Counts replays if
    * the scenario is reproducible and at least one replay has passed. Otherwise counts the runs of
    * regular cases.
+   *
+   * @param passesWithItsFaults how many cases since its last failure had the faults of that one
    */
-  public boolean isRuledOut() {
+  public boolean isRuledOut(int passesWithItsFaults) {
     FindingHistory passedNights = history.sinceLastFailure();
     if (isReproducible() && passedReplayCount() > 0) {
       return replaysUntilGone() <= 0;
     }
-    int passedCaseRuns = passedNights.sum(Entry::regularRuns).runs();
+    int passedCaseRuns = Math.min(passesWithItsFaults, passedNights.sum(Entry::regularRuns).runs());
     boolean passedInAllKeptNights =
         passedCaseRuns > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
     return passedCaseRuns >= caseFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)

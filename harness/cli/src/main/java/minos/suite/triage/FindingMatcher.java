@@ -40,7 +40,6 @@ public final class FindingMatcher {
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
 
   // These cover only the current suite run.
-
   private final Map<FindingKey, Quarantine> risen = new HashMap<>();
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Set<FindingKey> shrunkKeys = new HashSet<>();

@@ -83,6 +83,12 @@ final class NightRuns {
         .reduce((one, other) -> one.stream().filter(other::contains).toList());
   }
 
+  boolean hadFaultGroup(String group) {
+    return report.cases().stream()
+        .flatMap(it -> it.attempts().stream())
+        .anyMatch(it -> it.metrics().faultGroups().contains(group));
+  }
+
   PassedRuns passedRuns(String store, Predicate<SuiteCase> caseFilter) {
     List<CaseRunResult.Metrics> valid =
         report.cases().stream()

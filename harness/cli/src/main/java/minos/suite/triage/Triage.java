@@ -150,7 +150,7 @@ public final class Triage {
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
     TrackedFinding stillOpen = withTonight(known, FindingStatus.KNOWN);
-    if (stillOpen.isRuledOut()) {
+    if (stillOpen.isRuledOut(passesWithFaultsOf(known))) {
       return withTonight(known, FindingStatus.GONE).withQuarantine(Optional.empty());
     }
     Optional<Quarantine> caseQuarantine =
@@ -160,6 +160,21 @@ public final class Triage {
             .quarantineOf(known.sampleOccurrence())
             .or(() -> caseQuarantine)
             .map(Quarantine::description));
+  }
+
+  /**
+   * Beside a frequent bug, most passes lack some faults. Those that the suite no longer has are not
+   * required.
+   */
+  private int passesWithFaultsOf(TrackedFinding known) {
+    List<String> groups =
+        known.sampleOccurrence().faultGroups().stream().filter(runs::hadFaultGroup).toList();
+    return Stream.concat(
+            previousMemory.passedRunsOf(known.store()).stream(),
+            Stream.of(runs.passedRuns(known.store(), it -> it.replay().isEmpty())))
+        .filter(it -> it.night().started().isAfter(known.span().last().started()))
+        .mapToInt(it -> it.countWithFaults(groups))
+        .sum();
   }
 
   /** The key under which a stored finding continues, if its identity became more exact tonight. */

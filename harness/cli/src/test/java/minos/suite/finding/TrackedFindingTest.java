@@ -88,14 +88,22 @@ class TrackedFindingTest {
         "false | KNOWN 0/99 0/1",
       })
   void is_ruled_out_by_enough_passes_since_its_last_failure(boolean isRuledOut, String nights) {
-    assertEquals(isRuledOut, tracked(shrunk(CRASH), "NEW 10/10 0/0; " + nights).isRuledOut());
+    assertEquals(
+        isRuledOut,
+        tracked(shrunk(CRASH), "NEW 10/10 0/0; " + nights).isRuledOut(Integer.MAX_VALUE));
   }
 
   @Test
   void that_is_rare_is_ruled_out_after_sixty_nights_if_they_tested_it() {
-    assertFalse(tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/1 0/0".repeat(59)).isRuledOut());
-    assertTrue(tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/1 0/0".repeat(60)).isRuledOut());
-    assertFalse(tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/0 0/0".repeat(60)).isRuledOut());
+    assertFalse(
+        tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/1 0/0".repeat(59))
+            .isRuledOut(Integer.MAX_VALUE));
+    assertTrue(
+        tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/1 0/0".repeat(60))
+            .isRuledOut(Integer.MAX_VALUE));
+    assertFalse(
+        tracked(seen(CRASH), "NEW 1/99 0/0" + "; KNOWN 0/0 0/0".repeat(60))
+            .isRuledOut(Integer.MAX_VALUE));
   }
 
   @Test

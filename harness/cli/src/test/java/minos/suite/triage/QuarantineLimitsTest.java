@@ -12,12 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.outcome.Cause;
 import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
 import minos.suite.SampleCases;
 import minos.suite.SuiteCase;
 import minos.suite.finding.FailureRate;
@@ -175,6 +177,22 @@ class QuarantineLimitsTest extends QuarantinedNights {
     assertEquals(new FailureRate(2, 3), only().history().nights().getLast().replays());
     assertEquals(Map.of("led-after-diff", 6), memory.passedRuns().getLast().countsBySituation());
     assertEquals(Optional.of("c1"), only().span().first().commit());
+  }
+
+  @Test
+  void outlasts_passes_that_went_without_its_faults() {
+    accept(GAP);
+    night(failed(seen(SKIPPED, "kill")), passed(1));
+    CaseRunResult withoutKills = SampleCases.attempt(CaseRunResult.Ending.VALID, List.of("clock"));
+    CaseReport one = passed(1);
+
+    night(
+        one,
+        new CaseReport(one.testCase(), one.status(), "", Collections.nCopies(200, withoutKills)));
+    assertTrue(only().isOpen());
+
+    night(passed(200));
+    assertFalse(only().isOpen());
   }
 
   @Test
