@@ -58,6 +58,8 @@ class Handler(BaseHTTPRequestHandler):
             return self.answer(400)
         if form == "16-bit":
             value = b"%d" % (int(value) % 65536)
+        if form == "5-digit":
+            value = b"%d" % (int(value) % 100000)
         append(b"%s %s\n" % (self.path.encode(), value))
         values[self.path] = value
         self.answer(200)

@@ -58,7 +58,7 @@ class CauseOfRealStoreTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"short, 0", "16-bit, 1"})
+  @CsvSource({"short, 0", "16-bit, 1", "5-digit, 1"})
   void lets_a_store_refuse_large_numbers_but_not_alter_them(String form, int exitCode)
       throws IOException {
     EmbeddedCommandLine.Result result = run(form, "none", "--faults=none");

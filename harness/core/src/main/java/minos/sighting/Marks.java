@@ -1,11 +1,12 @@
 package minos.sighting;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +25,33 @@ public final class Marks {
 
   private static final Pattern BALLAST_VALUE = Pattern.compile("k4\\d{6}v(\\d{1,5})-");
 
+  /** A store that keeps numbers as doubles may print 57 as it is, but its mark like this. */
+  private static final Pattern WITH_EXPONENT = Pattern.compile("7\\.319\\d{1,5}[eE]\\+?0?8");
+
   private Marks() {}
 
   /** Turns the numbers in a value into marks, also those in a list. */
   public static @Nullable Object toWire(@Nullable Object value) {
-    return map(value, number -> number > 0 && number < COUNT ? BASE + number : number);
+    return map(value, number -> hasMark(number) ? BASE + number : number);
   }
 
+  /**
+   * Turns the marks in an answer into their numbers. The store never got such a number itself, so
+   * if it returns one, that must not pass for the mark.
+   */
   public static @Nullable Object fromWire(@Nullable Object value) {
-    return map(value, number -> isMark(number) ? number - BASE : number);
+    return map(
+        value,
+        number -> {
+          if (hasMark(number)) {
+            return number + " instead of " + (BASE + number);
+          }
+          return isMark(number) ? number - BASE : number;
+        });
+  }
+
+  private static boolean hasMark(long number) {
+    return number > 0 && number < COUNT;
   }
 
   private static boolean isMark(long value) {
@@ -59,9 +78,14 @@ public final class Marks {
         : OptionalInt.empty();
   }
 
-  private static @Nullable Object map(@Nullable Object value, LongUnaryOperator change) {
+  private static @Nullable Object map(@Nullable Object value, LongFunction<Object> change) {
     if (value instanceof Long || value instanceof Integer) {
-      return change.applyAsLong(((Number) value).longValue());
+      return change.apply(((Number) value).longValue());
+    }
+    if (value != null
+        && !(value instanceof Collection<?>)
+        && WITH_EXPONENT.matcher(value.toString()).matches()) {
+      return change.apply(new BigDecimal(value.toString()).longValueExact());
     }
     if (value instanceof Collection<?> elements) {
       Collection<@Nullable Object> changed =

@@ -30,7 +30,6 @@ final class MarkedClients implements ClientSource {
     return new Client() {
       @Override
       public void invoke(Op op, Consumer<Completion> done) {
-
         client.invoke(
             op.value() == null
                 ? op
