@@ -69,7 +69,6 @@ final class Lineage {
   }
 
   boolean seesLinks() {
-
     return seesLinks;
   }
 
@@ -124,13 +123,15 @@ final class Lineage {
     run.history().stream()
         .filter(it -> it.isOk() && it.invocation().time() > missing.promisedNanos())
         .forEach(it -> run.markOf(it).ifPresent(later::set));
+    return firstOfRun(
+        it -> it.kind() == Kind.RECEIVED && it.node().equals(node) && later.get(it.mark()));
+  }
+
+  private Optional<MarkSighting> firstOfRun(Predicate<MarkSighting> filter) {
     List<MarkSighting> first = new ArrayList<>();
     run.sightings()
         .accept(it -> {
-          if (first.isEmpty()
-              && it.kind() == Kind.RECEIVED
-              && it.node().equals(node)
-              && later.get(it.mark())) {
+          if (first.isEmpty() && filter.test(it)) {
             first.add(it);
           }
         });
@@ -149,6 +150,24 @@ final class Lineage {
     return first(Kind.UNWATCHED, node).isPresent()
         || (first(Kind.OPAQUE_SYNC, node).isPresent()
             && mayHaveReceived(node, missing.promisedNanos()));
+  }
+
+  /** Whether the first sync that Minos saw, if any, may not be the first one. */
+  boolean mayHaveSyncedUnseen(String node) {
+    return mayHaveHiddenCopy(node) && !has(Kind.SYNCED, node, missing.promisedNanos());
+  }
+
+  /**
+   * Whether a node never showed the value in a file, but synced one after it had received the
+   * value. A store may compress only some of its records.
+   */
+  boolean mayHaveSyncedUnreadably(String node, long untilNanos) {
+    long from = first(Kind.RECEIVED, node).map(MarkSighting::nanos).orElse(missing.startNanos());
+    return !has(Kind.WRITTEN, node, untilNanos)
+        && firstOfRun(
+                it -> it.kind() == Kind.FILE_SYNC && it.node().equals(node) && it.nanos() >= from)
+            .filter(it -> it.nanos() < untilNanos)
+            .isPresent();
   }
 
   /** Whether a node may have synced the write, in any form, before it was promised. */

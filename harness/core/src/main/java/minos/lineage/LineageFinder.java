@@ -176,14 +176,7 @@ final class LineageFinder {
               Station.SKIPPED,
               "received the later value %d from %s".formatted(later.mark(), later.place())));
     }
-    boolean electionMatters =
-        role == AnsweringRole.FORMER_LEADER
-            || !leaders.electionsBetween(missing.startNanos(), MissingWrite.end(wrong)).isEmpty();
-    cause
-        .leaderWithoutIt()
-        .or(cause::lateElection)
-        .or(() -> leaders.electionAt(MissingWrite.end(wrong)).filter(any -> electionMatters))
-        .ifPresent(this::addElection);
+    cause.relevantElection().ifPresent(this::addElection);
     add(
         wrong,
         Station.ANSWERED,
@@ -226,7 +219,9 @@ final class LineageFinder {
 
   private void addElection(Leaders.Change election) {
     if (run.nodes().size() > 1) {
-      steps.add(new Step(election.nanos(), election.node(), Station.ELECTED, "was the new leader"));
+      String verb = election.nanos() > MissingWrite.end(wrong) ? "turned out to be" : "was";
+      steps.add(
+          new Step(election.nanos(), election.node(), Station.ELECTED, verb + " the new leader"));
     }
   }
 
@@ -279,6 +274,7 @@ final class LineageFinder {
   private void addFileStep(Lineage lineage, String node, Kind kind, Station station) {
     lineage
         .certain(kind, node)
+        .filter(any -> kind != Kind.SYNCED || !lineage.mayHaveSyncedUnseen(node))
         .ifPresent(it -> steps.add(new Step(it.nanos(), node, station, it.place())));
     if (lineage.lacksInFiles(kind, node)) {
       unseen.add(new Step(MissingWrite.end(wrong), node, station, ""));
@@ -296,11 +292,14 @@ final class LineageFinder {
     if (!lineage.seesFiles()) {
       places.add("files");
     }
-    return places.isEmpty()
-        ? ""
-        : "Minos saw no values in "
-            + String.join(" or ", places)
-            + ": not watched, not in plain form, or never there";
+    if (!places.isEmpty()) {
+      return "Minos saw no values in "
+          + String.join(" or ", places)
+          + ": not watched, not in plain form, or never there";
+    }
+    return run.nodes().stream().anyMatch(lineage::mayHaveSyncedUnseen)
+        ? "it may have been synced in a file that Minos cannot read"
+        : "";
   }
 
   private Cause toCause(Cause.Kind kind, String subject, String blindSpot) {

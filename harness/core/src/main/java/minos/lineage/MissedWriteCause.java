@@ -43,7 +43,7 @@ record MissedWriteCause(
       return Kind.DISCARDED_FROM_FILES;
     }
     boolean isFromLeader = role == AnsweringRole.LEADER || !source().equals(answerer());
-    boolean hasNewLeader = isFromLeader && !laterElections().isEmpty();
+    boolean hasNewLeader = isFromLeader && laterElections().stream().anyMatch(this::isCertainlyNew);
     if (crashOf(source()).isPresent() && !isSeenLater()) {
       return Kind.RESTARTED_WITHOUT_IT;
     }
@@ -177,12 +177,38 @@ record MissedWriteCause(
                 && MissingWrite.shows(it.result(), missing.write()));
   }
 
-  List<Leaders.Change> laterElections() {
+  private List<Leaders.Change> laterElections() {
     return leaders.electionsBetween(missing.promisedNanos(), MissingWrite.end(wrong));
   }
 
+  /**
+   * Minos notices a leader late. So the run's first one may have led all along, and so may one that
+   * has just acknowledged the write.
+   */
+  private boolean isCertainlyNew(Leaders.Change election) {
+    long sincePromise = election.nanos() - missing.promisedNanos();
+    boolean hasJustAcked =
+        election.node().equals(MissingWrite.nodeOf(missing.promise()))
+            && sincePromise <= AnsweringRole.NOTICE_DELAY_NANOS;
+    boolean isFirst = leaders.electionAt(election.nanos() - 1).isEmpty();
+    return !(hasJustAcked || isFirst)
+        || run.crashOf(election.node(), missing.startNanos(), election.nanos()).isPresent();
+  }
+
+  /** The election that belongs to the way of the write, if any does. */
+  Optional<Leaders.Change> relevantElection() {
+    long end = MissingWrite.end(wrong);
+    boolean hasOtherLeader =
+        role == AnsweringRole.FORMER_LEADER
+            || leaders.electionsBetween(missing.startNanos(), end).stream()
+                .anyMatch(this::isCertainlyNew);
+    return leaderWithoutIt()
+        .or(() -> lateElection().filter(this::isCertainlyNew))
+        .or(() -> leaders.electionAt(end).filter(any -> hasOtherLeader));
+  }
+
   /** The election of the node that answered, if Minos noticed it just after the answer. */
-  Optional<Leaders.Change> lateElection() {
+  private Optional<Leaders.Change> lateElection() {
     long end = MissingWrite.end(wrong);
     return leaders.electionsBetween(end, end + AnsweringRole.NOTICE_DELAY_NANOS).stream()
         .filter(it -> it.node().equals(answerer()))
@@ -192,7 +218,7 @@ record MissedWriteCause(
   /**
    * The first election of a node that the write had not reached, or that had lost it before a sync.
    */
-  Optional<Leaders.Change> leaderWithoutIt() {
+  private Optional<Leaders.Change> leaderWithoutIt() {
     if (run.nodes().size() == 1) {
       return Optional.empty(); // no other node could have won
     }
@@ -201,8 +227,13 @@ record MissedWriteCause(
             lacked(it.node(), it.nanos())
                 || (lostInCrash(it.node(), it.nanos())
                     && lineage.hadNoCopyOnDisk(it.node(), it.nanos())
+                    && !lineage.mayHaveSyncedUnreadably(it.node(), downNanosOf(it.node()))
                     && !isSeenLater()))
         .findFirst();
+  }
+
+  private long downNanosOf(String node) {
+    return RunFacts.downNanos(crashOf(node).orElseThrow());
   }
 
   /** A node with a gap looks up to date to its voters, so its election is not to blame. */

@@ -45,7 +45,7 @@ public record Cause(
     RESTARTED_WITHOUT_IT("a node restarted, and answered without it"),
     NEW_LEADER_ANSWERED("a new leader answered without it"),
     FORMER_LEADER_ACKED("a former leader acknowledged it"),
-    HOLDER_ANSWERED("a node that had it answered without it"),
+    HOLDER_ANSWERED("a node that had received it answered without it"),
     UNEXPLAINED("unexplained");
 
     private final String title;

@@ -89,8 +89,8 @@ class CauseStepsTest {
       value = {
         "1 n1 leads; 6-7 n1,n2 kill | n1 acknowledged, n2 went-down, n2 answered",
         "3 n2 RECEIVED 1 n1; 6-7 n1,n3 kill | n1 acknowledged, n1 went-down, n2 answered",
-        "3 n2 RECEIVED 1 n1; 6 n2 leads | n1 acknowledged, n2 elected, n2 answered",
-        "3 n2 RECEIVED 1 n1; 11.2 n2 leads | n1 acknowledged, n2 answered, n2 elected",
+        "1 n1 leads; 3 n2 RECEIVED 1 n1; 6 n2 leads | n1 acknowledged, n2 elected, n2 answered",
+        "1 n1 leads; 3 n2 RECEIVED 1 n1; 11.2 n2 leads | n1 acknowledged, n2 answered, n2 elected",
         "3 n2 RECEIVED 1 n1; 11.2 n3 leads | n1 acknowledged, n2 answered",
         "0 n2 leads; 1 n1 leads; 12 n2 resigns | n1 elected, n1 acknowledged, n2 answered",
       })
@@ -220,6 +220,30 @@ class CauseStepsTest {
         RunSketch.of("1 n1 write 1; 3-4 n1 write 3; 6 n1 read 2 !", casTime + " n1 cas [1,2]");
 
     assertEquals(expected, run.cause().kind());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6 n1 leads, false",
+    "1 n3 leads; 4.2 n1 leads, false",
+    "1 n3 leads; 6 n1 leads, true",
+    "5-6 n1 kill; 7 n1 leads; 12 n1 read 1, true"
+  })
+  void has_no_new_leader_if_that_node_may_have_led_before_Minos_noticed(
+      String events, boolean isNew) {
+    Cause cause = RunSketch.of("2-4 n1 write 1; 10-11 n1 read nil !", events).cause();
+
+    assertEquals(isNew, cause.kind() == Cause.Kind.NEW_LEADER_ANSWERED);
+    assertEquals(isNew, events(cause).contains("elected"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.5 n1 SYNCED 1, true", "8 n1 SYNCED 1, false"})
+  void has_no_late_sync_if_an_unreadable_file_was_synced_in_time(String sync, boolean isShown) {
+    Cause cause = RunSketch.watched(MISSED, "3 n1 WRITTEN 1; 3 n1 OPAQUE_SYNC 0", sync).cause();
+
+    assertEquals(isShown, way(cause.steps()).contains("synced"));
+    assertEquals(isShown, cause.blindSpot().isEmpty());
   }
 
   @Test

@@ -119,6 +119,10 @@ class MissedWriteCauseTest {
         "LEADER_LACKED_IT | 3 n2 RECEIVED 1 n1; 6-7 n2 kill; 8 n2 leads",
         "LEADER_LACKED_IT | 3 n2 WRITTEN 1; 6 n2 LOST_POWER 1; 6-7 n2 power-loss; 8 n2 leads",
         "RESTARTED_WITHOUT_IT | 3 n2 RECEIVED 1 n1; 5 n2 leads; 6-7 n2 kill",
+        // A sync between receipt and crash may have had it in a compressed record.
+        "RESTARTED_WITHOUT_IT | 3 n2 RECEIVED 1 n1; 5 n2 FILE_SYNC 0; 6-7 n2 kill; 8 n2 leads",
+        "LEADER_LACKED_IT | 3 n2 RECEIVED 1 n1; 2.5 n2 FILE_SYNC 0; 6-7 n2 kill; 8 n2 leads",
+        "LEADER_LACKED_IT | 3 n2 RECEIVED 1 n1; 7 n2 FILE_SYNC 0; 6-7 n2 kill; 8 n2 leads",
         // It may have come unseen, as in a compressed snapshot.
         "NEW_LEADER_ANSWERED | 8 n2 leads; 13-14 n2 read 1",
         "LEADER_LACKED_IT | 8 n2 leads; 12 n2 RECEIVED 1 n1; 13-14 n2 read 1",
