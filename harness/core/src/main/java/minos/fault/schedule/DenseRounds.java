@@ -57,7 +57,7 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    return !past.typesLeftToTry(view.coverage()).isEmpty();
+    return view.coverage().untestedKinds().stream().anyMatch(past::hasTriesLeft);
   }
 
   @Override

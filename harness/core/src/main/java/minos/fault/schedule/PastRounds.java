@@ -56,7 +56,7 @@ record PastRounds(
         .toList();
   }
 
-  private boolean hasTriesLeft(NamedFaults named) {
+  boolean hasTriesLeft(NamedFaults named) {
     return typesOf(named).mapToInt(type -> triesByType.getOrDefault(type, 0)).sum() < TRIES_MAX;
   }
 
