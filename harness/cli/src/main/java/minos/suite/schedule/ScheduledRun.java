@@ -11,8 +11,8 @@ import minos.suite.SuiteCase;
  * @param effectiveCase the case with this run's seed, faults and duration
  * @param replacedCases the cases that this run replaces by running longer; see {@link
  *     minos.suite.LongerRuns}
- * @param endsAtViolation false if the violation may be an accepted one, which must not cut the
- *     other faults short
+ * @param endsAtViolation false if the violation may be accepted, now or later, and so must not cut
+ *     the other faults short
  */
 public record ScheduledRun(
     int index,

@@ -165,12 +165,21 @@ public final class SuiteScheduler {
             earlier.size() + activeRunsOf(index) + 1,
             LongerRuns.extended(nextAttempt(index), replaced.size()),
             replaced,
-            isReplay(index) || !config.matcher().acceptsFindings() || seeksOnlyPass);
+            isReplay(index) || seeksOnlyPass || needsOnlyFirstViolation(caseAt(index)));
     active.add(run);
     effects.add(new SuiteEffect.Start(run, earlier));
     if (isReplay(index) && attempts.needsReplayBeside(index, activeRunsOf(index))) {
       queueReplay(index);
     }
+  }
+
+  /**
+   * Other runs go on, so that the offered quarantine covers what the next suite will find behind
+   * the violation.
+   */
+  private boolean needsOnlyFirstViolation(SuiteCase testCase) {
+    return testCase.expectation() == SuiteCase.Expectation.INVALID
+        || (config.failFast() && !config.matcher().acceptsFindings());
   }
 
   /** Replays take turns, since time may run out before all scenarios finish. */

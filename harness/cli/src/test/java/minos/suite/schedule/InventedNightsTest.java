@@ -55,7 +55,7 @@ class InventedNightsTest {
             "seed " + seed + ", night " + night + ", " + job,
             () -> checkVerdict(store, job, report),
             () -> checkGone(store, job, report),
-            () -> checkFaults(store));
+            () -> checkFaults(store, job));
         fixes +=
             (int) report.findingSummary().findings().stream().filter(it -> !it.isOpen()).count();
         if (random.nextBoolean()) {
@@ -140,11 +140,12 @@ class InventedNightsTest {
     }
   }
 
-  private static void checkFaults(InventedStore store) {
+  private static void checkFaults(InventedStore store, Job job) {
     store.ended.stream()
         .map(SuiteEvent.RunEnded::run)
         .filter(it -> it.effectiveCase().replay().isEmpty() && it.number() == 1)
-        .forEach(it -> assertEquals(store.quarantine.isEmpty(), it.endsAtViolation()));
+        .forEach(
+            it -> assertEquals(job.failFast() && store.quarantine.isEmpty(), it.endsAtViolation()));
     List<SuiteCase> firstAttempts =
         store.ended.stream()
             .map(SuiteEvent.RunEnded::run)

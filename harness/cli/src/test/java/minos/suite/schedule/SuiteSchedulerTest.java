@@ -71,7 +71,7 @@ class SuiteSchedulerTest extends SchedulerFixture {
   void retries_an_unknown_run_with_its_seed_but_never_a_violation() {
     start(real("a", 7));
     end(UNKNOWN);
-    assertEquals(List.of(new ScheduledRun(0, 2, real("a", 7), List.of(), true)), active);
+    assertEquals(List.of(new ScheduledRun(0, 2, real("a", 7), List.of(), false)), active);
     end(run(BUG));
 
     assertEnded(CaseStatus.VIOLATION);
