@@ -164,16 +164,15 @@ class CauseAgainstTrueStateTest {
             .with(new Limits(Duration.ofSeconds(1), Limits.DEFAULT.memoryBytes()))
             .with(RunRequest.Mode.SKIP_DETERMINISM_CHECK, /* isEnabled= */ true);
     FinishedRun run = new RunExecution(request, RunListener.NONE).execute();
-    Optional<Cause> cause = run.outcome().cause();
-    if (cause.isPresent()) {
-      new FalseLines(cause.get(), run, request.runnableTest())
+    for (Cause cause : run.outcome().causes()) {
+      new FalseLines(cause, run, request.runnableTest())
           .find().stream()
               .findFirst()
               .ifPresent(
                   line -> falseLines.add("\n" + line + " in " + run.info().repeatCommand("")));
     }
     Folders.deleteTemporary(run.folder().path());
-    return cause;
+    return run.outcome().cause();
   }
 
   private static FlawResult hunt(String flaw) throws ClusterFailed {

@@ -23,6 +23,7 @@ import minos.outcome.Cause;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
+import minos.outcome.Symptoms;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
@@ -90,13 +91,19 @@ final class RunLineage {
   }
 
   Outcome explainedOutcome() {
-    Optional<Cause> cause = new RunCauses(facts, sight).ofFirst(inHistory(), inBallast());
+    RunCauses causes = new RunCauses(facts, sight);
+    Optional<Cause> cause = causes.ofFirst(inHistory(), inBallast());
     UnaryOperator<Finding> withCause = finding -> cause.map(finding::with).orElse(finding);
-
+    List<Finding> further =
+        causes.recurring(inHistory()).stream()
+            .filter(it -> it.cause().kind() != cause.orElseThrow().kind())
+            .map(it -> Symptoms.findingOf(it.counterexample(), facts.history()).with(it.cause()))
+            .toList();
     return outcome
         .mapFindings(RunCheck.HISTORY, withCause)
         .mapFindings(RunCheck.BALLAST, withCause)
-        .mapFindings(RunCheck.NODES, this::withLastCalls);
+        .mapFindings(RunCheck.NODES, this::withLastCalls)
+        .withFindings(further);
   }
 
   Optional<Coverage.SyncedWrites> syncedWrites() {

@@ -3,20 +3,35 @@ package minos.lineage;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.outcome.Cause;
 
-/** Chooses among the causes of a run's contradictions. Later ones are often consequences. */
+/**
+ * Chooses the causes that stand for a run. Most contradictions after the first are its
+ * consequences, but some come from another bug.
+ */
 public final class RunCauses {
   /** Each explanation reads all sightings, so only some contradictions get one. */
   private static final int NEAR_FIRST_MAX = 5;
 
+  private static final int SAMPLE_MAX = 30;
+
+  /** With fewer, the consequences of one bug turn far more of the simulated nights red. */
+  private static final int RECURRENCES_MIN = 3;
+
   private final RunFacts run;
   private final Sight sight;
   private final IdentityHashMap<Counterexample, Cause> causes = new IdentityHashMap<>();
+
+  /** A contradiction with its own cause. */
+  public record Explained(Counterexample counterexample, Cause cause) {}
 
   public RunCauses(RunFacts run, Sight sight) {
     this.run = run;
@@ -39,6 +54,27 @@ public final class RunCauses {
         ofSmallest.kind() == first.kind()
             ? ofSmallest
             : first.withRemark("the smallest contradiction is another one"));
+  }
+
+  /**
+   * The earliest example of each class that several contradictions have. Without these, a bug that
+   * strikes early in every run would hide all others.
+   */
+  public List<Explained> recurring(List<Counterexample> counterexamples) {
+    List<Counterexample> all = inTimeOrder(counterexamples);
+    int size = Math.min(all.size(), SAMPLE_MAX);
+    Map<Cause.Kind, List<Explained>> byKind =
+        IntStream.range(0, size)
+            .mapToObj(index -> all.get(index * all.size() / size))
+            .map(it -> new Explained(it, explain(it)))
+            .filter(it -> it.cause().kind() != Cause.Kind.UNEXPLAINED)
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.cause().kind(), LinkedHashMap::new, Collectors.toList()));
+    return byKind.values().stream()
+        .filter(it -> it.size() >= RECURRENCES_MIN)
+        .map(List::getFirst)
+        .toList();
   }
 
   /** If the first contradiction names no write to follow, a later one with the same anomaly may. */

@@ -47,7 +47,7 @@ public record Finding(
    *
    * @param nanos time since the run began
    * @param report server output, such as a stack trace; may be empty
-   * @param cause the cause of the run's first contradiction
+   * @param cause one of the {@linkplain Outcome#causes causes of the run}
    */
   public record Evidence(
       Optional<String> node,

@@ -15,7 +15,6 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.history.Operation;
-import minos.outcome.stack.Signature;
 
 /**
  * The result of a run: findings (problems in the store) and doubts (reasons not to trust a pass).
@@ -82,12 +81,13 @@ public record Outcome(
    * separate bug if servers have crashed.
    */
   public List<Finding> distinctFindings() {
-    Map<Signature, Finding> distinct = new LinkedHashMap<>();
+    Map<List<Object>, Finding> distinct = new LinkedHashMap<>();
     boolean hasCrashes = !findingsOf(RunCheck.NODES).isEmpty();
     findings.stream()
         .filter(finding -> !(hasCrashes && finding.check() == RunCheck.RECOVERY))
         .sorted(Comparator.comparing(Finding::kind))
-        .forEach(finding -> distinct.putIfAbsent(finding.signature(), finding));
+        .forEach(finding ->
+            distinct.putIfAbsent(List.of(finding.signature(), finding.causeSignature()), finding));
     return List.copyOf(distinct.values());
   }
 
@@ -105,7 +105,12 @@ public record Outcome(
 
   /** The cause of the run's first contradiction. */
   public Optional<Cause> cause() {
-    return findings.stream().flatMap(it -> it.evidence().cause().stream()).findFirst();
+    return causes().stream().findFirst();
+  }
+
+  /** The cause of the first contradiction, and then others that recur in the run. */
+  public List<Cause> causes() {
+    return findings.stream().flatMap(it -> it.evidence().cause().stream()).distinct().toList();
   }
 
   public List<Finding> findingsOf(RunCheck check) {

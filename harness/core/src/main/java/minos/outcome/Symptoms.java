@@ -69,6 +69,16 @@ public final class Symptoms {
         : Optional.empty();
   }
 
+  /** The finding for one contradiction in the history. */
+  public static Finding findingOf(Counterexample counterexample, List<Operation> operations) {
+    String name =
+        symptom(counterexample, operations).orElse(counterexample.certificate().anomalyName());
+    return Finding.of(RunCheck.HISTORY, /* isViolation= */ true, List.of(counterexample.sentence()))
+        .with(
+            new Signature(name, /* frames= */ List.of()),
+            Finding.Evidence.of(Optional.of(counterexample)));
+  }
+
   /** One finding for each symptom, starting with the smallest counterexample. */
   static List<Finding> findings(RunCheck check, Verdict verdict, List<Operation> operations) {
     if (verdict.validity() != Validity.INVALID) {

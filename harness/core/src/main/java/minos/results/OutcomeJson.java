@@ -29,7 +29,7 @@ final class OutcomeJson {
 
   static void write(Outcome outcome, ObjectNode root) {
     ArrayNode findingsJson = root.putArray(FINDINGS);
-    // A run has one cause. Beside its further contradictions, it would seem to explain them, too.
+    // Beside each further symptom, the run's first cause would seem to explain that one, too.
     Set<Cause> writtenCauses = new HashSet<>();
     for (Finding finding : outcome.distinctFindings()) {
       ObjectNode node =

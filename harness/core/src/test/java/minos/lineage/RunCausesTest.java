@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.outcome.Cause;
@@ -36,6 +37,28 @@ class RunCausesTest {
     assertEquals("write 3 of key y", firstOf(MISSED_LATER, "1 n1 read 7 !"));
   }
 
+  @Test
+  void include_a_later_one_only_if_three_contradictions_have_its_class() {
+    assertEquals(
+        List.of("write 7 of key y"), recurringOf(MISSED, refused(9), refused(7), refused(11)));
+    assertEquals(List.of(), recurringOf(MISSED, refused(9), refused(7)));
+  }
+
+  @Test
+  void include_no_later_one_that_is_unexplained() {
+    assertEquals(List.of(), recurringOf("1 n1 read 7 !", "2 n1 read 8 !", "3 n1 read 9 !"));
+  }
+
+  @Test
+  void come_from_the_whole_run_if_it_has_many_contradictions() {
+    String[] all =
+        IntStream.range(0, 100)
+            .mapToObj(it -> it < 90 ? MISSED : refused(it))
+            .toArray(String[]::new);
+
+    assertTrue(recurringOf(all).contains("write 90 of key y"));
+  }
+
   private static String refused(int second) {
     return "%1$d n1 write %2$d on-y fail; %2$d n1 read %2$d on-y !".formatted(second - 1, second);
   }
@@ -46,6 +69,12 @@ class RunCausesTest {
 
   private static Cause firstCause(String... contradictions) {
     return causes(contradictions).ofFirst(examples(contradictions), List.of()).orElseThrow();
+  }
+
+  private static List<String> recurringOf(String... contradictions) {
+    return causes(contradictions).recurring(examples(contradictions)).stream()
+        .map(it -> it.cause().subject())
+        .toList();
   }
 
   private static RunCauses causes(String... contradictions) {

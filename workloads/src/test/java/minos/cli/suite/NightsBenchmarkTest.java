@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NightsBenchmarkTest {
   private static final Seed LOT = new Seed(2027);
   private static final int FURTHER_NIGHTS = 4;
-  private static final int PAIRS_PER_FLAW = 2;
+  private static final int PAIRS_PER_FLAW = 4;
 
   /** Shrinking takes most of the time, so only every third flaw is fixed. */
   private static final int FIXED_ONE_IN = 3;

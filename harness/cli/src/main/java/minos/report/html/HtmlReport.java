@@ -32,6 +32,7 @@ public final class HtmlReport {
         hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
     run.contradiction()
         .ifPresent(it -> ContradictionSection.write(markup, timeline, it, counterexampleFile));
+    run.outcome().causes().stream().skip(1).forEach(it -> new CauseSection(markup, it).write());
     VerdictSection.writeCommands(markup, run);
     FindingSection.write(markup, run);
     StorySection.write(markup, run);

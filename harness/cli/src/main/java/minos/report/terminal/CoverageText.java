@@ -46,21 +46,24 @@ public final class CoverageText {
     if (coverage.background().ballast().changes() > 0) {
       lines.add(ballast(coverage.background().ballast()));
     }
-    coverage
-        .syncedWrites()
-        .ifPresent(it ->
-            lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "%,d of %,d writes were seen synced%s when acknowledged",
-                    it.synced(),
-                    it.acknowledged(),
-                    it.nodes() == 1
-                        ? ""
-                        : " on " + it.majority() + " or more of " + it.nodes() + " nodes")));
+    syncedWrites(coverage).ifPresent(lines::add);
     lines.add(maintenance(coverage.background()));
     lines.add(situations(coverage.background()));
     return lines.stream().filter(line -> !line.isEmpty()).toList();
+  }
+
+  static Optional<String> syncedWrites(Coverage coverage) {
+    return coverage
+        .syncedWrites()
+        .map(it ->
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d writes were seen synced%s when acknowledged",
+                it.synced(),
+                it.acknowledged(),
+                it.nodes() == 1
+                    ? ""
+                    : " on " + it.majority() + " or more of " + it.nodes() + " nodes"));
   }
 
   static Optional<String> leaderChanges(Coverage coverage) {

@@ -5,6 +5,7 @@ import static minos.report.picture.OperationSpan.formatSeconds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.check.Validity;
@@ -101,6 +102,8 @@ public final class TerminalReport {
       lines.addAll(replicationLines(run, columns));
     }
     if (run.outcome().validity() == Validity.VALID) {
+      CoverageText.syncedWrites(run.finished().coverage())
+          .ifPresent(it -> lines.addAll(labelled("tested", List.of(it), columns)));
       lines.addAll(
           notTested(
               "not tested",
@@ -163,16 +166,19 @@ public final class TerminalReport {
 
   private static List<String> findings(RunReport run, int columns) {
     String workload = run.test().clients().workload();
-    Stream<String> contradiction =
-        run.outcome().distinctFindings().stream()
-            .filter(it -> it.kind() == Finding.Kind.CONTRADICTION)
-            .limit(1)
-            .map(it -> it.title(it.identity(workload)));
-    Stream<String> others =
-        run.serverFindings().stream().map(it -> it.title(it.identity(workload)));
+    List<Finding> all = run.outcome().distinctFindings();
+    Function<Finding, String> title = it -> Paint.harmless(it.title(it.identity(workload)));
+    Stream<String> first =
+        all.stream().filter(it -> it.kind() == Finding.Kind.CONTRADICTION).limit(1).map(title);
+    Stream<String> later =
+        all.stream()
+            .filter(it -> it.causeSignature().isPresent())
+            .filter(it -> !it.evidence().cause().equals(run.outcome().cause()))
+            .map(it -> title.apply(it) + ", later in the run");
+    Stream<String> others = run.serverFindings().stream().map(title);
     return labelled(
         "finding",
-        Stream.concat(contradiction, others).distinct().map(Paint::harmless).toList(),
+        Stream.of(first, later, others).flatMap(Function.identity()).distinct().toList(),
         columns);
   }
 
