@@ -2,9 +2,9 @@ package minos.sighting;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The forms in which stores write a mark. Each has an anchor: two bytes that nearly all marks
@@ -31,7 +31,6 @@ enum MarkEncoding {
 
   private static final int DIGIT_COUNT = 9;
   private static final int VARINT_BYTES = 5;
-  private static final Pattern BASE64_RUN = Pattern.compile("(NzMx|..czMT|...3MzE5)[\\w+/-]+");
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   final List<String> anchors;
@@ -82,11 +81,21 @@ enum MarkEncoding {
     int skippedBytes = "NcE".indexOf(bytes[anchor]);
     int from = anchor - List.of(0, 2, 6).get(skippedBytes);
     int characters = Math.ceilDiv(4 * (skippedBytes + DIGIT_COUNT), 3);
-    String text = from < 0 ? "" : text(bytes, from, characters);
-    if (text.length() < characters || !BASE64_RUN.matcher(text).matches()) {
+    if (from < 0 || from + characters > bytes.length) {
       return NO_MARK;
     }
-    byte[] decoded = Base64.getDecoder().decode(text.replaceAll("[^A-Za-z0-9]", "/"));
+    byte[] text = Arrays.copyOfRange(bytes, from, from + characters);
+    // These characters encode only the other bytes.
+    Arrays.fill(text, 0, skippedBytes, (byte) 'A');
+    for (int at = 0; at < characters; at++) {
+      if (!Character.isLetterOrDigit(text[at])) {
+        if ("+/-_".indexOf(text[at]) < 0) {
+          return NO_MARK;
+        }
+        text[at] = '/'; // only the first two bits, which these four share, can belong to a digit
+      }
+    }
+    byte[] decoded = Base64.getDecoder().decode(text);
     return number(decoded, skippedBytes, DIGIT_COUNT, /* step= */ 1, /* radix= */ 10);
   }
 

@@ -1,5 +1,6 @@
 package minos.sighting;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,6 +66,7 @@ class MarkScannerTest {
     }
     for (String prefix : List.of("", "a", "ab")) {
       forms.add(Base64.getEncoder().encode(ascii(prefix + mark)));
+      forms.add(Base64.getUrlEncoder().encode((prefix + mark + "\u00ff").getBytes(ISO_8859_1)));
     }
     for (ByteOrder order : List.of(ByteOrder.BIG_ENDIAN, ByteOrder.LITTLE_ENDIAN)) {
       forms.add(ByteBuffer.allocate(4).order(order).putInt(mark).array());
