@@ -62,8 +62,8 @@ final class CauseSection {
         && !earlier.node().equals(later.detail());
   }
 
-  void write() {
-    markup.textTag("h2", "Cause: " + cause.heading()).open("div", "class", "scroll");
+  void write(String label) {
+    markup.textTag("h2", label + ": " + cause.heading()).open("div", "class", "scroll");
     Svg.open(markup, lanes.size() * LANE_HEIGHT, cause.sentence(), "class", "way");
     lanes.forEach(this::drawLane);
     cause.steps().forEach(this::drawLines);

@@ -26,13 +26,15 @@ public final class HtmlReport {
     MarkupWriter markup = Html.openPage(title, PageScript.REPORT, CauseSection.CSS);
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
-    run.outcome().cause().ifPresent(cause -> new CauseSection(markup, cause).write());
+    run.outcome().cause().ifPresent(cause -> new CauseSection(markup, cause).write("Cause"));
     boolean hasCounterexampleFile = run.context().files().contains(RunReport.COUNTEREXAMPLE_FILE);
     Optional<String> counterexampleFile =
         hasCounterexampleFile ? Optional.of(RunReport.COUNTEREXAMPLE_FILE) : Optional.empty();
     run.contradiction()
         .ifPresent(it -> ContradictionSection.write(markup, timeline, it, counterexampleFile));
-    run.outcome().causes().stream().skip(1).forEach(it -> new CauseSection(markup, it).write());
+    run.outcome().causes().stream()
+        .skip(1)
+        .forEach(it -> new CauseSection(markup, it).write("Later in the run"));
     VerdictSection.writeCommands(markup, run);
     FindingSection.write(markup, run);
     StorySection.write(markup, run);
