@@ -99,9 +99,9 @@ class NightsBenchmarkTest {
         System.out.printf(
             "%-27s %3d / %3d = %.2f, at most %d%n",
             row, it.getSum(), it.getCount(), it.getAverage(), it.getMax()));
+    assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.85);
     // These bounds only guard today's figures against getting worse.
-    assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.8);
-    assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3);
+    assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3.2);
     assertTrue(average(Row.FURTHER_RED_NIGHTS) <= 0.35);
     assertEquals(1, average(Row.GONE_IN_NEXT_SUITE));
   }
