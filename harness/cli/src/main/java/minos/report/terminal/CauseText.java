@@ -24,7 +24,12 @@ final class CauseText {
         .findFirst()
         .ifPresent(lines::addAll);
     List<String> note = cause.blindSpot().isEmpty() ? List.of() : List.of(cause.blindSpot());
-    lines.addAll(fit(cause.eventLines(), LINES_MAX - lines.size() - note.size(), width));
+    int room = LINES_MAX - lines.size() - note.size();
+    List<String> events = cause.eventLines();
+    // An election that Minos noticed after the wrong answer must not take the answer's line.
+    boolean omitsLast =
+        events.size() > room && cause.steps().getLast().station() == Cause.Station.ELECTED;
+    lines.addAll(fit(omitsLast ? events.subList(0, events.size() - 1) : events, room, width));
     lines.addAll(note);
     return lines.stream().map(Paint::harmless).toList();
   }
