@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Divides a suite's time budget: at most a third for replays of earlier findings, at most half for
- * shrinking, and the rest for cases.
+ * Divides a suite's time budget: a third for replays of earlier findings, at most half for
+ * shrinking, and the rest for cases. What the cases leave goes to replays, too.
  *
  * @param total the total budget; empty for no limit
  */
@@ -16,14 +16,9 @@ public record SuiteBudget(Optional<Duration> total) {
   /** A shorter shrink would spend all its time starting clusters. */
   private static final Duration USEFUL_SHRINK_MIN = Duration.ofSeconds(10);
 
-  /**
-   * Whether there is time for another replay.
-   *
-   * @param end when the replay would end, measured from the start of the suite
-   */
-  public boolean allowsReplay(Duration elapsed, Duration end) {
-    boolean isInFirstThird = total.isEmpty() || elapsed.compareTo(total.get().dividedBy(3)) < 0;
-    return allowsCase(end, /* pendingShrinks= */ 0) && isInFirstThird;
+  /** Whether replays still go before the cases that wait. */
+  public boolean prefersReplays(Duration elapsed) {
+    return total.isEmpty() || elapsed.compareTo(total.get().dividedBy(3)) < 0;
   }
 
   /**

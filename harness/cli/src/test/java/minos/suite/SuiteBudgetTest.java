@@ -33,8 +33,8 @@ class SuiteBudgetTest {
   }
 
   @Test
-  void starts_replays_only_in_its_first_third() {
-    assertTrue(HALF_HOUR.allowsReplay(Duration.ofMinutes(9), Duration.ofMinutes(11)));
-    assertFalse(HALF_HOUR.allowsReplay(Duration.ofMinutes(10), Duration.ofMinutes(11)));
+  void prefers_replays_only_in_its_first_third() {
+    assertTrue(HALF_HOUR.prefersReplays(Duration.ofMinutes(9)));
+    assertFalse(HALF_HOUR.prefersReplays(Duration.ofMinutes(10)));
   }
 }

@@ -16,21 +16,25 @@ import minos.suite.triage.FindingMatcher;
 /** Decides which cases fit into a suite's budget, from the runs so far. */
 final class CaseTimes {
   private final SuiteConfig config;
+  private final SuiteBudget budget;
   private final DurationForecast forecast = new DurationForecast();
   private final LongerRuns longerRuns;
   private final Set<Symptom> symptomsToShrink = new HashSet<>();
 
   CaseTimes(SuiteConfig config) {
     this.config = config;
+    this.budget = new SuiteBudget(config.budget());
     this.longerRuns = new LongerRuns(config.suite().requiredCases(), forecast);
   }
 
   boolean fitsBudget(SuiteCase testCase, Duration elapsed) {
-    SuiteBudget budget = new SuiteBudget(config.budget());
     Duration end = elapsed.plus(longerRuns.timeNeeded(testCase));
-    return testCase.replay().isPresent()
-        ? budget.allowsReplay(elapsed, end)
-        : budget.allowsCase(end, symptomsToShrink.size());
+    boolean goesFirst = testCase.replay().isPresent() && prefersReplays(elapsed);
+    return budget.allowsCase(end, goesFirst ? 0 : symptomsToShrink.size());
+  }
+
+  boolean prefersReplays(Duration elapsed) {
+    return budget.prefersReplays(elapsed);
   }
 
   /**

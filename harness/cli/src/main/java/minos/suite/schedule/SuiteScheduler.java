@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Decides what a suite does next: {@code step(event) -> effects}, without a clock, a thread or a
  * file.
  *
- * <p>Replays of earlier findings run first, then the cases that must run. Simulations never overlap
- * real-time runs, whose timing they would disturb. An index is a position in {@link
- * SuiteConfig#cases}.
+ * <p>Replays of earlier findings run first, then the cases that must run. Replays that need more
+ * than their share of the budget go on after the cases. Simulations never overlap real-time runs,
+ * whose timing they would disturb. An index is a position in {@link SuiteConfig#cases}.
  */
 public final class SuiteScheduler {
   private static final String FAIL_FAST_REASON = "an earlier case failed (--fail-fast)";
@@ -59,8 +59,7 @@ public final class SuiteScheduler {
     IntStream.range(0, config.cases().size())
         .boxed()
         .sorted(
-            Comparator.comparing((Integer index) -> !isReplay(index))
-                .thenComparing(index -> !config.suite().requiredCases().matches(caseAt(index))))
+            Comparator.comparing(index -> !config.suite().requiredCases().matches(caseAt(index))))
         .forEach(pending::add);
   }
 
@@ -109,6 +108,7 @@ public final class SuiteScheduler {
   }
 
   private void startCases() {
+    orderReplays();
     int position = 0;
     while (position < pending.size() && stopReason == null && !shouldFailFast()) {
       int index = pending.get(position);
@@ -184,7 +184,13 @@ public final class SuiteScheduler {
 
   /** Replays take turns, since time may run out before all scenarios finish. */
   private void queueReplay(int index) {
-    pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
+    pending.add(index);
+    orderReplays();
+  }
+
+  private void orderReplays() {
+    boolean goFirst = times.prefersReplays(elapsed);
+    pending.sort(Comparator.comparing(index -> isReplay(index) != goFirst));
   }
 
   /** The case with its next seed, and without the faults to avoid, as long as it can still run. */

@@ -235,6 +235,24 @@ class SuiteSchedulerTest extends SchedulerFixture {
   }
 
   @Test
+  void lets_cases_go_first_after_a_third_of_the_budget_and_gives_the_rest_to_replays() {
+    budget = Optional.of(Duration.ofSeconds(900));
+    start(replay(9), real("a", 1));
+    end(run());
+    assertActive(0);
+    seconds = 300;
+    end(run());
+    assertActive(1);
+    end(run());
+    assertActive(0);
+    seconds = 899;
+    end(run());
+
+    assertEnded(CaseStatus.PASSED, CaseStatus.PASSED);
+    assertEquals(3, scheduler.allCases().getFirst().attempts().size());
+  }
+
+  @Test
   void ends_a_replay_when_its_finding_shows() {
     acceptBug();
     start(replay(4));
