@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import minos.check.Counterexample;
-import minos.check.Verdicts;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Operation;
@@ -23,7 +20,6 @@ import minos.outcome.Cause;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
-import minos.outcome.Symptoms;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
@@ -47,7 +43,7 @@ final class RunLineage {
       throws FileAccessException {
     this.sightings = load.sightings();
     this.outcome = outcome;
-    boolean needsLeaders = !inHistory().isEmpty() || !inBallast().isEmpty();
+    boolean needsLeaders = RunCauses.hasContradiction(outcome);
     this.facts =
         new RunFacts(
             load.info().test().roles().mainRole().nodes(),
@@ -58,16 +54,6 @@ final class RunLineage {
             sightings::forEach,
             workload.writesUniqueValues());
     this.sight = new Sight(facts);
-  }
-
-  private List<Counterexample> inHistory() {
-    return Verdicts.counterexamples(outcome.historyVerdict()).toList();
-  }
-
-  private List<Counterexample> inBallast() {
-    return outcome.findingsOf(RunCheck.BALLAST).stream()
-        .flatMap(it -> it.evidence().counterexample().stream())
-        .toList();
   }
 
   private static Leaders leadersOf(List<Traced> events) {
@@ -91,19 +77,9 @@ final class RunLineage {
   }
 
   Outcome explainedOutcome() {
-    RunCauses causes = new RunCauses(facts, sight);
-    Optional<Cause> cause = causes.ofFirst(inHistory(), inBallast());
-    UnaryOperator<Finding> withCause = finding -> cause.map(finding::with).orElse(finding);
-    List<Finding> further =
-        causes.recurring(inHistory()).stream()
-            .filter(it -> it.cause().kind() != cause.orElseThrow().kind())
-            .map(it -> Symptoms.findingOf(it.counterexample(), facts.history()).with(it.cause()))
-            .toList();
-    return outcome
-        .mapFindings(RunCheck.HISTORY, withCause)
-        .mapFindings(RunCheck.BALLAST, withCause)
-        .mapFindings(RunCheck.NODES, this::withLastCalls)
-        .withFindings(further);
+    return new RunCauses(facts, sight)
+        .addTo(outcome)
+        .mapFindings(RunCheck.NODES, this::withLastCalls);
   }
 
   Optional<Coverage.SyncedWrites> syncedWrites() {

@@ -2,16 +2,22 @@ package minos.lineage;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.Verdicts;
 import minos.outcome.Cause;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
+import minos.outcome.Symptoms;
 
 /**
  * Chooses the causes that stand for a run. Most contradictions after the first are its
@@ -31,25 +37,58 @@ public final class RunCauses {
   private final IdentityHashMap<Counterexample, Cause> causes = new IdentityHashMap<>();
 
   /** A contradiction with its own cause. */
-  public record Explained(Counterexample counterexample, Cause cause) {}
+  record Explained(Counterexample counterexample, Cause cause) {}
 
   public RunCauses(RunFacts run, Sight sight) {
     this.run = run;
     this.sight = sight;
   }
 
-  /** The cause of the first contradiction, in the history or in ballast. */
-  public Optional<Cause> ofFirst(List<Counterexample> inHistory, List<Counterexample> inBallast) {
-    List<Counterexample> all =
-        inTimeOrder(Stream.concat(inHistory.stream(), inBallast.stream()).toList());
-    if (all.isEmpty()) {
+  /** Whether an outcome has anything to explain. */
+  public static boolean hasContradiction(Outcome outcome) {
+    return !inHistory(outcome).isEmpty() || !inBallast(outcome).isEmpty();
+  }
+
+  /**
+   * Gives each contradiction its cause, and adds the later causes. Ballast has a cause of its own,
+   * or accepting a stale read would also accept the loss of old data.
+   */
+  public Outcome addTo(Outcome outcome) {
+    Map<Cause.Kind, Cause> byKind = new EnumMap<>(Cause.Kind.class);
+    UnaryOperator<Cause> firstOfItsKind =
+        cause -> byKind.computeIfAbsent(cause.kind(), any -> cause);
+    Optional<Cause> ofHistory = ofFirst(inHistory(outcome)).map(firstOfItsKind);
+    Optional<Cause> ofBallast = ofFirst(inBallast(outcome)).map(firstOfItsKind);
+    List<Finding> later =
+        recurring(inHistory(outcome)).stream()
+            .filter(it -> !byKind.containsKey(it.cause().kind()))
+            .map(it -> Symptoms.findingOf(it.counterexample(), run.history()).with(it.cause()))
+            .toList();
+    return outcome
+        .mapFindings(RunCheck.HISTORY, it -> ofHistory.map(it::with).orElse(it))
+        .mapFindings(RunCheck.BALLAST, it -> ofBallast.map(it::with).orElse(it))
+        .withFindings(later);
+  }
+
+  private static List<Counterexample> inHistory(Outcome outcome) {
+    return Verdicts.counterexamples(outcome.historyVerdict()).toList();
+  }
+
+  private static List<Counterexample> inBallast(Outcome outcome) {
+    return outcome.findingsOf(RunCheck.BALLAST).stream()
+        .flatMap(it -> it.evidence().counterexample().stream())
+        .toList();
+  }
+
+  /** The cause of the earliest contradiction. */
+  Optional<Cause> ofFirst(List<Counterexample> counterexamples) {
+    if (counterexamples.isEmpty()) {
       return Optional.empty();
     }
-    Cause first = firstWithWrite(all);
+    Cause first = firstWithWrite(inTimeOrder(counterexamples));
     // Reports show the smallest contradiction, so its write is the better example.
-    List<Counterexample> shown = inHistory.isEmpty() ? inBallast : inHistory;
     Cause ofSmallest =
-        explain(Collections.min(shown, Comparator.comparingInt(it -> it.core().size())));
+        explain(Collections.min(counterexamples, Comparator.comparingInt(it -> it.core().size())));
     return Optional.of(
         ofSmallest.kind() == first.kind()
             ? ofSmallest
@@ -60,7 +99,7 @@ public final class RunCauses {
    * The earliest example of each class that several contradictions have. Without these, a bug that
    * strikes early in every run would hide all others.
    */
-  public List<Explained> recurring(List<Counterexample> counterexamples) {
+  List<Explained> recurring(List<Counterexample> counterexamples) {
     List<Counterexample> all = inTimeOrder(counterexamples);
     int size = Math.min(all.size(), SAMPLE_MAX);
     Map<Cause.Kind, List<Explained>> byKind =

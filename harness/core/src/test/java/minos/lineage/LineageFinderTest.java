@@ -217,7 +217,7 @@ class LineageFinderTest {
         new Linearizability(new CasRegister())
             .check(history, new Budget(Duration.ofHours(1), () -> 0L));
     return new RunCauses(run, new Sight(run))
-        .ofFirst(Verdicts.counterexamples(verdict).toList(), List.of())
+        .ofFirst(Verdicts.counterexamples(verdict).toList())
         .orElseThrow();
   }
 }

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.Validity;
+import minos.check.Verdict;
 import minos.outcome.Cause;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -59,6 +64,31 @@ class RunCausesTest {
     assertTrue(recurringOf(all).contains("write 90 of key y"));
   }
 
+  @Test
+  void include_that_of_ballast_behind_a_contradiction_in_the_history() {
+    assertEquals(List.of("write 2 of key x", "write 7 of key y"), withBallast(MISSED, refused(7)));
+    assertEquals(List.of("write 2 of key x"), withBallast(MISSED, MISSED_LATER));
+  }
+
+  private static List<String> withBallast(String inHistory, String inBallast) {
+    Outcome outcome =
+        Outcome.EMPTY
+            .withHistoryVerdict(verdictOf(inHistory), List.of())
+            .withCheckResult(RunCheck.BALLAST, verdictOf(inBallast));
+    return causes(inHistory, inBallast).addTo(outcome).causes().stream()
+        .map(Cause::subject)
+        .toList();
+  }
+
+  private static Verdict verdictOf(String contradiction) {
+    return new Verdict(
+        Validity.INVALID,
+        "linearizable",
+        List.of("wrong"),
+        /* parts= */ List.of(),
+        Optional.of(RunSketch.of(contradiction).counterexample()));
+  }
+
   private static String refused(int second) {
     return "%1$d n1 write %2$d on-y fail; %2$d n1 read %2$d on-y !".formatted(second - 1, second);
   }
@@ -68,7 +98,7 @@ class RunCausesTest {
   }
 
   private static Cause firstCause(String... contradictions) {
-    return causes(contradictions).ofFirst(examples(contradictions), List.of()).orElseThrow();
+    return causes(contradictions).ofFirst(examples(contradictions)).orElseThrow();
   }
 
   private static List<String> recurringOf(String... contradictions) {

@@ -53,6 +53,6 @@ class LaterCauseTest {
     assertTrue(both.text().contains("shows as: " + SECOND_CAUSE), both.text());
     String page = Files.readString(folder.resolve("latest/report.html"));
     int first = page.indexOf("Cause: a follower answered");
-    assertTrue(0 < first && first < page.indexOf("Later in the run: " + SECOND_CAUSE));
+    assertTrue(0 < first && first < page.indexOf("Another cause: " + SECOND_CAUSE));
   }
 }

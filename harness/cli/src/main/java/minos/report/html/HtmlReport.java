@@ -34,7 +34,7 @@ public final class HtmlReport {
         .ifPresent(it -> ContradictionSection.write(markup, timeline, it, counterexampleFile));
     run.outcome().causes().stream()
         .skip(1)
-        .forEach(it -> new CauseSection(markup, it).write("Later in the run"));
+        .forEach(it -> new CauseSection(markup, it).write("Another cause"));
     VerdictSection.writeCommands(markup, run);
     FindingSection.write(markup, run);
     StorySection.write(markup, run);

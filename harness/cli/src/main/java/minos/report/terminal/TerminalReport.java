@@ -14,6 +14,7 @@ import minos.cluster.Deployment;
 import minos.local.ShellText;
 import minos.outcome.Cause;
 import minos.outcome.Finding;
+import minos.outcome.RunCheck;
 import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.picture.Contradiction;
@@ -174,7 +175,9 @@ public final class TerminalReport {
         all.stream()
             .filter(it -> it.causeSignature().isPresent())
             .filter(it -> !it.evidence().cause().equals(run.outcome().cause()))
-            .map(it -> title.apply(it) + ", later in the run");
+            .map(it ->
+                title.apply(it)
+                    + (it.check() == RunCheck.BALLAST ? ", in ballast" : ", later in the run"));
     Stream<String> others = run.serverFindings().stream().map(title);
     return labelled(
         "finding",
