@@ -6,6 +6,7 @@ import os
 import signal
 import sys
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 IO_URING_SETUP, ENOSYS = 425, 38
@@ -43,6 +44,20 @@ def put(key: str, value: str) -> None:
         os.rename(outside.name, folder + "/latest")
     if mode == "deadlock" and log.tell() > 300:
         compact()
+
+
+def audit() -> None:
+    raise AssertionError("index out of order")
+
+
+def fail_thrice() -> None:
+    """Three bugs in a quiet log: a thread dies, a line is forbidden, and the server crashes."""
+    time.sleep(0.8)
+    threading.Thread(target=audit).start()
+    time.sleep(0.2)
+    print("CORRUPT page", file=sys.stderr, flush=True)
+    time.sleep(1.5)
+    raise KeyError("segment")
 
 
 def exit_on_eintr() -> None:
@@ -95,4 +110,6 @@ server = threading.Thread(target=ThreadingHTTPServer(("127.0.0.1", int(port)), H
 server.start()
 if mode == "eintr" and not values:
     exit_on_eintr()
+if mode == "fails-thrice":
+    fail_thrice()
 server.join()

@@ -143,6 +143,18 @@ class FindingsRunTest {
   }
 
   @Test
+  void keeps_what_a_server_has_logged_apart_from_its_later_crash() throws Exception {
+    Path store = describe("fails-thrice");
+    Files.writeString(store, Files.readString(store) + "logs-must-not: [CORRUPT]");
+    try (MinosProcess run = minos("run", "--program=" + store, "--faults=none", "--time=5s")) {
+      assertEnds(run, 1);
+      assertEquals(
+          Set.of("KeyError: 'N'", "AssertionError: index out of order", "CORRUPT page"),
+          Set.copyOf(run.json("verdict.json").path("findings").findValuesAsText("reason")));
+    }
+  }
+
+  @Test
   void reads_the_assertions_of_its_servers() throws Exception {
     try (MinosProcess run = run("assertions", "--faults=none")) {
       assertEnds(run, 1, "failed assertion: always ok");

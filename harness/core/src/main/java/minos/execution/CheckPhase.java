@@ -127,16 +127,15 @@ final class CheckPhase {
 
   /** Leaves out what another finding reports, and what a fault or the description allows. */
   private DeadThreads deadThreads(Outcome outcome, LogLineCheck logLines) {
-    List<String> crashedNodes =
-        outcome.findingsOf(RunCheck.NODES).stream()
-            .flatMap(it -> it.evidence().node().stream())
-            .toList();
+    Crashes crashes = Crashes.of(outcome);
     return new DeadThreads((line, report) ->
-        crashedNodes.contains(line.node())
-            || logLines.forbids(line.text() + "\n" + report)
+        crashes.include(line)
+            || crashes.have(report.signature())
+            || logLines.forbids(line.text() + "\n" + report.signature().reason())
             || logLines.isExcusedByFault(line)
             || logLines.isDuringStop(line)
-            || (request.system() instanceof DescribedStore store && store.expectsExit(report)));
+            || (request.system() instanceof DescribedStore store
+                && store.expectsExit(report.text())));
   }
 
   private static Coverage withUntestedAssertions(

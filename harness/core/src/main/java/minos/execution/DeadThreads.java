@@ -51,18 +51,19 @@ final class DeadThreads {
 
   private static final int FINDINGS_MAX = 10;
 
-  private final BiPredicate<NodeLogs.Line, String> isExcused;
+  private final BiPredicate<NodeLogs.Line, ErrorReport> isExcused;
   private final Map<Signature, Finding> findings = new LinkedHashMap<>();
   private final LogExcerpts excerpts =
       new LogExcerpts(
           line -> findings.size() < FINDINGS_MAX && PANIC.or(UNCAUGHT_EXCEPTION).test(line.text()),
           this::add);
+  private boolean hasPanicked;
 
   /**
-   * Takes a test of a report's first line and its text, for deaths that are expected or reported
+   * Takes a test of a report and its first line, for deaths that are expected or reported
    * elsewhere.
    */
-  DeadThreads(BiPredicate<NodeLogs.Line, String> isExcused) {
+  DeadThreads(BiPredicate<NodeLogs.Line, ErrorReport> isExcused) {
     this.isExcused = isExcused;
   }
 
@@ -101,10 +102,11 @@ final class DeadThreads {
     ErrorReport report =
         ErrorReport.ofLogLine(lines.stream().filter(line -> !line.startsWith("future: ")).toList());
     String reason = report.signature().reason();
-    boolean followsOtherPanic = reason.contains("PoisonError") && !findings.isEmpty();
+    boolean followsOtherPanic = reason.contains("PoisonError") && hasPanicked;
+    hasPanicked |= isPanic;
     if ((isPanic || PROGRAMMING_ERROR.test(reason))
         && !followsOtherPanic
-        && !isExcused.test(first, report.text())) {
+        && !isExcused.test(first, report)) {
       String sentence =
           "A thread of %s has died: %s.".formatted(first.node(), report.signature().describe());
       findings.putIfAbsent(

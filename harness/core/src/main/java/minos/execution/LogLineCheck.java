@@ -54,7 +54,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     if (rules.forbidden().isEmpty() && rules.required().isEmpty()) {
       return outcome;
     }
-    ForbiddenLines forbidden = new ForbiddenLines();
+    ForbiddenLines forbidden = new ForbiddenLines(Crashes.of(outcome));
     if (!rules.forbidden().isEmpty()) {
       forbidden.excerpts.read(logs, KeywordFilter.prefilterFor(rules.forbidden()));
     }
@@ -69,7 +69,7 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
    * does not hide the others.
    */
   List<Finding> findings(List<NodeLogs.Line> lines) {
-    ForbiddenLines forbidden = new ForbiddenLines();
+    ForbiddenLines forbidden = new ForbiddenLines(new Crashes(List.of()));
     forbidden.excerpts.read(lines);
     return forbidden.findings();
   }
@@ -79,7 +79,12 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     private final Map<Signature, Finding> bySignature = new LinkedHashMap<>();
     private final Map<List<Object>, Integer> countsByNodeAndText = new HashMap<>();
     private final LogExcerpts excerpts = new LogExcerpts(this::shouldExamine, this::add);
+    private final Crashes crashes;
     private int forbiddenCount;
+
+    ForbiddenLines(Crashes crashes) {
+      this.crashes = crashes;
+    }
 
     private boolean shouldExamine(NodeLogs.Line line) {
       if (bySignature.size() >= REPEATS_MAX
@@ -92,7 +97,10 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     }
 
     private void add(NodeLogs.Line line, List<String> texts) {
-      ErrorReport report = ErrorReport.ofLogLine(texts);
+      ErrorReport withTrace = ErrorReport.ofLogLine(texts);
+      // In a quiet log, the next lines may be the stack trace of a much later crash.
+      boolean isForeignTrace = crashes.have(withTrace.signature()) && !crashes.include(line);
+      ErrorReport report = isForeignTrace ? ErrorReport.ofLogLine(List.of(line.text())) : withTrace;
       Finding finding =
           Finding.of(RunCheck.LOG_LINES, /* isViolation= */ true, check(List.of(line)).reasons())
               .with(report, line.node(), OptionalLong.of(Math.max(0, line.nanos())));
