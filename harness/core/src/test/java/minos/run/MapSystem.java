@@ -81,6 +81,8 @@ public final class MapSystem implements Cluster {
   /** Until its clients can send their first request. */
   public long clientStartNanos;
 
+  public long extraDelayNanos;
+
   private final Time time;
   private Seed latency = new Seed(99);
 
@@ -211,7 +213,7 @@ public final class MapSystem implements Cluster {
         throw new IllegalArgumentException("a map has no operation write");
       }
       latency = latency.next();
-      long delay = latency.between(100_000, 2_000_000);
+      long delay = latency.between(100_000, 2_000_000) + extraDelayNanos;
       Server server =
           servers.get(
               Client.position(

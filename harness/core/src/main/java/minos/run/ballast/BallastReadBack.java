@@ -2,6 +2,7 @@ package minos.run.ballast;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ final class BallastReadBack implements AutoCloseable {
   private final BallastLedger ledger;
   private final List<BallastViolation> violations;
   private final long timeoutNanos;
+  private final long startNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
   private final Set<BallastLedger.Key> keysReadAtAnyNode = new HashSet<>();
   private long lastReadAtAnyNodeNanos;
@@ -50,7 +52,8 @@ final class BallastReadBack implements AutoCloseable {
     this.ledger = ledger;
     this.violations = violations;
     this.timeoutNanos = timeout.toNanos();
-    this.lastReadAtAnyNodeNanos = elapsedNanos();
+    this.startNanos = elapsedNanos();
+    this.lastReadAtAnyNodeNanos = startNanos;
     for (String name : context.nodes()) {
       NodeReads node = new NodeReads(name, responsiveNodes.contains(name));
       nodes.add(node);
@@ -73,9 +76,11 @@ final class BallastReadBack implements AutoCloseable {
     }
 
     void start() {
-      ledger
-          .keys()
-          .forEach(key -> unread.put(NodeSwitchingGenerator.routeTo(name, key.beginRead()), key));
+      // Each node begins elsewhere, so that a slow store soon has returned every key once.
+      List<BallastLedger.Key> keys = new ArrayList<>(ledger.keys());
+      Collections.rotate(
+          keys, keys.size() * context.nodes().indexOf(name) / context.nodes().size());
+      keys.forEach(key -> unread.put(NodeSwitchingGenerator.routeTo(name, key.beginRead()), key));
       readers.start(List.copyOf(unread.keySet()));
     }
 
@@ -104,7 +109,7 @@ final class BallastReadBack implements AutoCloseable {
         unread.remove(request);
         lastReadAtThisNodeNanos = elapsedNanos();
         lastReadAtAnyNodeNanos = lastReadAtThisNodeNanos;
-        return ReadBackLoop.Decision.CONTINUE;
+        return hasReadEnough() ? ReadBackLoop.Decision.GIVE_UP : ReadBackLoop.Decision.CONTINUE;
       }
       // The read failed, or was stale in a store that may lag for a while.
       if (shouldRetry(/* wasStaleAnswer= */ isOk)) {
@@ -113,6 +118,13 @@ final class BallastReadBack implements AutoCloseable {
       violation.ifPresent(
           it -> violations.add(it.withRemark("It did not catch up after the healing.")));
       return ReadBackLoop.Decision.GIVE_UP;
+    }
+
+    /** A slow store would take minutes for every key at every node. One that lags gets the time. */
+    private boolean hasReadEnough() {
+      return context.plan().forbidsStaleReads()
+          && elapsedNanos() - startNanos >= timeoutNanos
+          && keysReadAtAnyNode.size() == ledger.keys().size();
     }
 
     /**

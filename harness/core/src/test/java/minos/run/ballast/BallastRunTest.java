@@ -148,6 +148,18 @@ class BallastRunTest {
     assertEquals(expectsBurst, burst.size() >= 4, burst.size() + " writes");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 5"})
+  void reads_each_key_of_a_slow_store_once_unless_a_node_may_lag(
+      boolean readsAreCurrent, int fullyReadNodes) {
+    run.time.after(run.length.toNanos(), () -> run.system.extraDelayNanos = 900_000_000);
+    BackgroundResults.Ballast ballast =
+        result(readsAreCurrent, StateRequest.NONE).operations().coverage().background().ballast();
+
+    assertEquals(ballast.keys(), ballast.readBack());
+    assertEquals(fullyReadNodes, ballast.readBackAt().size());
+  }
+
   @Test
   void finds_one_old_key_that_one_node_has_lost() {
     run.system.distortion =
