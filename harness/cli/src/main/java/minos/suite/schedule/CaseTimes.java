@@ -33,6 +33,11 @@ final class CaseTimes {
     return budget.allowsCase(end, goesFirst ? 0 : symptomsToShrink.size());
   }
 
+  /** The first forecast allows for containers, so a small budget would run no case at all. */
+  boolean isWorthTrying(SuiteCase testCase) {
+    return budget.allowsCase(testCase.time().multipliedBy(2), /* pendingShrinks= */ 0);
+  }
+
   boolean prefersReplays(Duration elapsed) {
     return budget.prefersReplays(elapsed);
   }

@@ -118,7 +118,7 @@ public final class SuiteScheduler {
         position++;
       } else if (obstacle.isPresent()) {
         finish(index, reportUnavailable(testCase, obstacle.get()));
-      } else if (!times.fitsBudget(testCase, elapsed)) {
+      } else if (!hasTimeFor(testCase)) {
         position++;
       } else if (hasCapacity(testCase)) {
         pending.remove(/* index */ position);
@@ -127,6 +127,11 @@ public final class SuiteScheduler {
         return;
       }
     }
+  }
+
+  private boolean hasTimeFor(SuiteCase testCase) {
+    boolean isFirst = active.isEmpty() && attempts.attemptedCases().isEmpty();
+    return times.fitsBudget(testCase, elapsed) || (isFirst && times.isWorthTrying(testCase));
   }
 
   private static CaseReport reportUnavailable(SuiteCase testCase, String obstacle) {

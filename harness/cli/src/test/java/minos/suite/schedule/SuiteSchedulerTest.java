@@ -126,6 +126,18 @@ class SuiteSchedulerTest extends SchedulerFixture {
   }
 
   @Test
+  void tries_one_short_case_in_a_small_budget_and_then_knows_its_time() {
+    budget = Optional.of(Duration.ofSeconds(20));
+    room = 2;
+    start(real("a", 1), real("a", 2).with("time", "3s"), real("a", 3).with("time", "3s"));
+    assertActive(1);
+    seconds = 4;
+    end(taking(4, run()));
+
+    assertActive(2);
+  }
+
+  @Test
   void keeps_a_crash_at_the_start_if_its_retry_is_stopped() {
     start(real("a", 1));
     end(SampleCases.attempt(Ending.ERROR, "no start").with(CRASHED.finding().orElseThrow()));
