@@ -74,15 +74,30 @@ public record TrackedFinding(
     return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK);
   }
 
-  /**
-   * Whether the scenario would have failed by now, with a chance of nine in ten at its measured
-   * rate.
-   */
-  public boolean isProbablyFixed() {
-    FailureRate rate = replayFailureRate();
-    return isOpen()
-        && isReproducible()
-        && Math.pow(1 - (double) rate.failed() / rate.runs(), passedReplayCount()) <= 0.1;
+  /** The passes since the last failure, and how many the finding needs to count as gone. */
+  public record Passes(int count, long needed, boolean areReplays) {}
+
+  /** The passes so far, if one of them would have failed with a chance of nine in ten. */
+  public Optional<Passes> probableFix() {
+    boolean areReplays = isDecidedByReplays();
+    FailureRate rate = areReplays ? replayFailureRate() : caseFailureRate();
+    int count = areReplays ? passedReplayCount() : passedCaseCount();
+    // Laplace's rule: one failure in one run does not mean that every run fails.
+    double chanceToPass = (rate.passed() + 1.0) / (rate.runs() + 2);
+    if (!isOpen() || rate.failed() == 0 || Math.pow(chanceToPass, count) > 0.1) {
+      return Optional.empty();
+    }
+    // Cases without the finding's faults do not count, so at least one more is needed.
+    long needed = Math.max(count + 1L, rate.passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK));
+    return Optional.of(new Passes(count, needed, areReplays));
+  }
+
+  private boolean isDecidedByReplays() {
+    return isReproducible() && passedReplayCount() > 0;
+  }
+
+  private int passedCaseCount() {
+    return history.sinceLastFailure().sum(Entry::regularRuns).runs();
   }
 
   /** How many more replays must pass before the finding counts as gone. */
@@ -126,10 +141,10 @@ public record TrackedFinding(
    */
   public boolean isRuledOut(int passesWithItsFaults) {
     FindingHistory passedNights = history.sinceLastFailure();
-    if (isReproducible() && passedReplayCount() > 0) {
+    if (isDecidedByReplays()) {
       return replaysUntilGone() <= 0;
     }
-    int passedCaseRuns = Math.min(passesWithItsFaults, passedNights.sum(Entry::regularRuns).runs());
+    int passedCaseRuns = Math.min(passesWithItsFaults, passedCaseCount());
     boolean passedInAllKeptNights =
         passedCaseRuns > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
     return passedCaseRuns >= caseFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)

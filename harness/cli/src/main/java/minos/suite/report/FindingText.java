@@ -75,11 +75,13 @@ public record FindingText(TrackedFinding finding) {
    */
   public String failureRate() {
     FindingHistory history = finding.history();
-    if (finding.isProbablyFixed()) {
-      return "probably fixed: %d of %d replays"
+    Optional<TrackedFinding.Passes> passes = finding.probableFix();
+    if (passes.isPresent()) {
+      return "probably fixed: %d of %d %s"
           .formatted(
-              finding.passedReplayCount(),
-              finding.passedReplayCount() + finding.replaysUntilGone());
+              passes.get().count(),
+              passes.get().needed(),
+              passes.get().areReplays() ? "replays" : "cases");
     }
     FailureRate rate =
         finding.isOpen()
@@ -141,7 +143,7 @@ public record FindingText(TrackedFinding finding) {
     if (wasTested
         && finding.isOpen()
         && finding.quarantine().isEmpty()
-        && !finding.isProbablyFixed()) {
+        && finding.probableFix().isEmpty()) {
       report
           .findingSummary()
           .folder()

@@ -108,10 +108,25 @@ class TrackedFindingTest {
 
   @Test
   void that_fails_every_other_replay_is_probably_fixed_after_four_passes() {
-    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/3").isProbablyFixed());
-    assertTrue(tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/4").isProbablyFixed());
-    assertFalse(tracked(shrunk(CRASH), "NEW 1/1 5/20; GONE 0/0 0/40").isProbablyFixed());
+    assertEquals(
+        Optional.empty(), tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/3").probableFix());
+    assertTrue(
+        tracked(shrunk(CRASH), "NEW 1/1 5/20; KNOWN 0/0 0/4")
+            .probableFix()
+            .orElseThrow()
+            .areReplays());
+    assertEquals(
+        Optional.empty(), tracked(shrunk(CRASH), "NEW 1/1 5/20; GONE 0/0 0/40").probableFix());
     assertFalse(tracked(seen(CRASH), "NEW 1/1 0/0").isReproducible());
+  }
+
+  @Test
+  void without_a_failing_scenario_is_probably_fixed_by_cases_but_not_by_one() {
+    assertEquals(
+        Optional.empty(), tracked(seen(CRASH), "NEW 1/1 0/0; KNOWN 0/2 0/0").probableFix());
+    assertEquals(
+        Optional.of(new TrackedFinding.Passes(6, 41, /* areReplays= */ false)),
+        tracked(seen(CRASH), "NEW 3/10 0/0; KNOWN 0/6 0/0").probableFix());
   }
 
   @ParameterizedTest
