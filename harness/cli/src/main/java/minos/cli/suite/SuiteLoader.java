@@ -140,8 +140,8 @@ final class SuiteLoader {
           new BadArguments(
               "suite "
                   + plan.suite()
-                  + " only plants bugs in the store that its file names; choose another suite for"
-                  + " your store"));
+                  + " only plants bugs in the store that its file names, with the options in that"
+                  + " file; leave out the options for the store, or choose another suite"));
     }
   }
 
