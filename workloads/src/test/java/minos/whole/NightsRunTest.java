@@ -101,9 +101,21 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     assertHas(minos(0, "suite", simulated(", flaw: RD01", quarantineFrom(first))), "quarantined");
 
     String fixed = simulated("", quarantineFrom(first));
-    minos(0, "suite", fixed, "--shard=1/2", "--report=" + folder.resolve("1"));
-    minos(0, "suite", fixed, "--shard=2/2", "--report=" + folder.resolve("2"));
+    String shards =
+        minos(0, "suite", fixed, "--shard=1/2", "--report=" + folder.resolve("1"))
+            + minos(0, "suite", fixed, "--shard=2/2", "--report=" + folder.resolve("2"));
+    assertFalse(shards.contains("remove its quarantine"), "the other shard may have seen it");
     assertHas(minos(0, "merge", folder + "/1", folder + "/2"), "findings: nothing new, 1 gone");
+
+    String broken = simulated(", flaw: RD01", quarantineFrom(first));
+    assertHas(
+        minos(1, "suite", broken, "--shard=1/1", "--budget=15s", "--report=" + folder.resolve("3")),
+        "returned");
+    try (MinosProcess merge =
+        MinosProcess.start(folder.resolve("merged"), "merge", folder + "/3")) {
+      assertEquals(254, merge.exit(), merge.said());
+      assertHas(merge.said(), "give merge the --findings of the shards");
+    }
   }
 
   @Test

@@ -66,10 +66,7 @@ public final class ShardMerger {
           .forEach(problems::add);
       cases.addAll(shardReport.cases());
     }
-    SuiteReport merged = merged(firstReport, shardReports, problems, cases);
-    // The merged report holds this very list, so this adds to its problems.
-    problems.addAll(merged.notRunProblems());
-    return merged;
+    return merged(firstReport, shardReports, problems, cases).withNotRunProblems();
   }
 
   private static SuiteReport merged(

@@ -169,6 +169,15 @@ public record SuiteReport(
         .orElse(List.of());
   }
 
+  /** A copy with the problems that a failure had put aside, once a quarantine covers that. */
+  public SuiteReport withNotRunProblems() {
+    List<String> all =
+        Stream.concat(problems.stream(), notRunProblems().stream()).distinct().toList();
+    return complete && request.shard().isEmpty()
+        ? withResults(wallTime, complete, all, cases)
+        : this;
+  }
+
   /** The cases that make the suite fail, in the order of the plan. */
   public List<CaseReport> casesFailingSuite() {
     return cases.stream().filter(each -> each.status().failsSuite()).toList();

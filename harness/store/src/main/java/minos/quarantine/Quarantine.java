@@ -97,6 +97,11 @@ public record Quarantine(
         && (finding.store().isEmpty() || finding.store().get().equals(store));
   }
 
+  /** Whether the entry is for one store only, as those in a description are. */
+  public boolean namesStore() {
+    return target instanceof OneFinding finding && finding.store().isPresent();
+  }
+
   public boolean isExpired(LocalDate today) {
     return today.isAfter(expires);
   }

@@ -19,6 +19,7 @@ import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.ShardMerger;
 import minos.suite.SuiteReport;
+import minos.suite.finding.FindingStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -95,6 +96,12 @@ public final class MergeCommand implements Callable<Integer> {
     results.prepareFolder(console);
     FindingsFolder findingsFolder = findings.folder(results.folder(), merged.request().suite());
     SuiteReport withFindings = findingsFolder.recordNight(merged);
+    for (SuiteReport shard : shardReports) {
+      BadArguments.unless(
+          !passesOnlyWithoutMemory(shard, withFindings),
+          "a shard has failed with a finding that %s does not know; give merge the --findings of the shards"
+              .formatted(findingsFolder.path()));
+    }
     for (int i = 0; i < shardReports.size(); i++) {
       CiReportFolder ciFolder = new CiReportFolder(shardFolders.get(i));
       copyRuns(
@@ -107,6 +114,16 @@ public final class MergeCommand implements Callable<Integer> {
     }
     findingsFolder.exchangeShrunkRuns(withFindings, folder.shrunkRuns());
     return folder.finish(withFindings, reports, results.folder(), console);
+  }
+
+  /** Only the findings folder can tell that a quarantined bug has returned, or has risen. */
+  private static boolean passesOnlyWithoutMemory(SuiteReport shard, SuiteReport merged) {
+    return !shard.casesFailingSuite().isEmpty()
+        && merged.casesFailingSuite().isEmpty()
+        && shard.findingSummary().findings().stream()
+            .filter(it -> it.status() != FindingStatus.NEW)
+            .flatMap(it -> merged.findingSummary().find(it.fingerprint()).stream())
+            .anyMatch(it -> it.status() == FindingStatus.NEW);
   }
 
   private static SuiteFolder newestSuite(Path results) throws BadArguments, FileAccessException {

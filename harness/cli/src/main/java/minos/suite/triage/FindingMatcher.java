@@ -207,11 +207,27 @@ public final class FindingMatcher {
         Stream.concat(
             Stream.of(key),
             formerKeys(occurrence).stream().filter(it -> !hadFixedFinding(fingerprint(it))));
-    return Stream.concat(keys.map(this::fingerprint), continued.stream())
-        .flatMap(fingerprint ->
-            quarantines.stream().filter(it -> it.covers(key.symptom().store(), fingerprint)))
+    return Stream.concat(
+            keys.flatMap(this::entriesFor),
+            continued.stream()
+                .flatMap(fingerprint ->
+                    quarantines.stream()
+                        .filter(it -> it.covers(key.symptom().store(), fingerprint))))
         .filter(it -> !it.isExpired(today))
         .findFirst();
+  }
+
+  /**
+   * Of two stores with the same symptom, the one that fails first gets the short fingerprint. So an
+   * entry may have either, if it cannot mean the other store.
+   */
+  Stream<Quarantine> entriesFor(FindingKey key) {
+    String store = key.symptom().store();
+    return quarantines.stream()
+        .filter(it ->
+            it.covers(store, fingerprint(key))
+                || it.covers(store, key.fingerprintWithStore())
+                || (it.namesStore() && it.covers(store, key.fingerprint())));
   }
 
   public boolean acceptsFindings() {

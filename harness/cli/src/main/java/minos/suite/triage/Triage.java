@@ -91,7 +91,7 @@ public final class Triage {
             allFindings.stream().flatMap(this::warnings).toList());
     List<CaseReport> cases =
         report.cases().stream().map(each -> reevaluate(each, summary)).toList();
-    return new Result(report.with(cases, summary), updatedMemory);
+    return new Result(report.with(cases, summary).withNotRunProblems(), updatedMemory);
   }
 
   private TrackedFinding trackSeen(FindingKey key, List<Failure> matchingFailures) {
@@ -280,10 +280,8 @@ public final class Triage {
     boolean wasQuarantined =
         previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isPresent();
     List<Failure> failures = runs.failures(finding.key());
-    boolean hasEntry =
-        wasQuarantined
-            || report.findingSummary().quarantine().stream()
-                .anyMatch(it -> it.covers(finding.store(), fingerprint));
+    List<Quarantine> entries = matcher.entriesFor(finding.key()).toList().reversed();
+    boolean hasEntry = wasQuarantined || !entries.isEmpty();
     if (hasEntry
         && finding.status() == FindingStatus.KNOWN
         && !failures.isEmpty()
@@ -309,20 +307,21 @@ public final class Triage {
                           fingerprint,
                           finding.sampleOccurrence().describe())));
     }
-    for (Quarantine entry : report.findingSummary().quarantine()) {
-      if (finding.status() == FindingStatus.RETURNED
-          && entry.covers(finding.store(), fingerprint)) {
+    // Another shard may have seen it.
+    boolean isGone = !finding.isOpen() && report.request().shard().isEmpty();
+    for (Quarantine entry : entries) {
+      if (finding.status() == FindingStatus.RETURNED) {
         warnings.add(
             "%s: %s was gone, so its quarantine does not count this time."
                 .formatted(entry.location(), fingerprint));
       }
-      if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {
+      if (isGone) {
         warnings.add(
             "%s: %s is gone; remove its quarantine.".formatted(entry.location(), fingerprint));
       }
     }
     findOwnQuarantine(failures)
-        .filter(entry -> !entry.covers(finding.store(), fingerprint))
+        .filter(entry -> !entries.contains(entry))
         .ifPresent(entry ->
             warnings.add(
                 "%s has a fingerprint of Minos 0.5.0, which other bugs may share. If you meant '%s', change it to %s."

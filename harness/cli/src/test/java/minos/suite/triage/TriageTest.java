@@ -24,6 +24,7 @@ import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
+import minos.suite.CaseStatus;
 import minos.suite.SampleCases;
 import minos.suite.ShardMerger;
 import minos.suite.SuiteCase;
@@ -223,6 +224,17 @@ class TriageTest {
   }
 
   @Test
+  void keeps_its_entry_whether_or_not_another_store_has_failed_like_it() {
+    Occurrence ofOther = seen(new Symptom("other", CRASH.kind(), CRASH.signature(), false));
+    accept(new Quarantine.OneFinding(seen(CRASH).key().fingerprintWithStore(), Optional.empty()));
+    accept(new Quarantine.OneFinding(ofOther.key().fingerprint(), Optional.of("other")));
+    night(failed(seen(CRASH)), failed(ofOther));
+
+    assertEquals(2, last.count(CaseStatus.QUARANTINED));
+    assertEquals(List.of(), last.findingSummary().warnings());
+  }
+
+  @Test
   void of_two_stores_is_two() {
     night(
         failed(seen(CRASH)),
@@ -237,7 +249,7 @@ class TriageTest {
     night(failed(seen(CRASH)));
     assertEquals(1, last.findingSummary().warnings().size());
     night(passed(1));
-    night(failed(seen(CRASH)));
+    night(failed(seen(CRASH)), passed(1));
     assertEquals(List.of(), last.findingSummary().warnings());
     assertEquals(0, exitCode());
   }
@@ -331,7 +343,7 @@ class TriageTest {
   @Test
   void is_covered_by_a_line_of_the_last_release_only_after_its_trigger_and_until_it_expires() {
     accept(STORED);
-    night(failed(like(UNSYNCED, "pause", "power-loss")));
+    night(failed(like(UNSYNCED, "pause", "power-loss")), passed(1));
     assertEquals(0, exitCode());
     night(failed(like(UNSYNCED, "kill")));
     assertEquals(1, exitCode());
@@ -359,8 +371,8 @@ class TriageTest {
   void that_is_accepted_and_ends_all_cases_is_a_problem() {
     accept(UNSYNCED);
     night(failed(UNSYNCED));
-    assertEquals(1, last.notRunProblems().size());
+    assertEquals(2, exitCode());
     night(failed(UNSYNCED), passed(1));
-    assertEquals(List.of(), last.notRunProblems());
+    assertEquals(0, exitCode());
   }
 }
