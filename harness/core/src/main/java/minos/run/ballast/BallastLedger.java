@@ -1,8 +1,10 @@
 package minos.run.ballast;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +28,13 @@ final class BallastLedger {
   private static final BallastCall IN_FLIGHT =
       new BallastCall(/* node= */ "", 0, 0, Op.Type.INVOKE, /* exchange= */ Optional.empty());
 
+  /** Answers may overtake each other, so the store's last change is only among the latest. */
+  private static final int LATEST_KEYS = 4;
+
   private final List<Key> keys = new ArrayList<>();
+
+  /** The keys of the latest acknowledged changes, the oldest first. */
+  private final Deque<Key> latestKeys = new ArrayDeque<>();
 
   /** All writes of all keys. Each value contains its version: its position here, from 1. */
   private final List<Change> writes = new ArrayList<>();
@@ -52,7 +60,7 @@ final class BallastLedger {
       return call;
     }
 
-    void complete(BallastCall finishedCall) {
+    private void complete(BallastCall finishedCall) {
       call = finishedCall;
       if (finishedCall.outcome() == Op.Type.OK) {
         if (key.lastAcked != null && !key.hadWrongRead) {
@@ -91,6 +99,7 @@ final class BallastLedger {
 
     private int pendingReads;
     private boolean hadWrongRead;
+    private boolean isKept;
 
     private Key(long number) {
       this.number = number;
@@ -101,7 +110,7 @@ final class BallastLedger {
     }
 
     boolean mayChange() {
-      return pending == null && pendingReads == 0;
+      return pending == null && pendingReads == 0 && !isKept;
     }
 
     boolean mayBeRead() {
@@ -143,6 +152,22 @@ final class BallastLedger {
   Change beginDelete(Key key) {
     key.pending = new Change(key, Optional.empty());
     return key.pending;
+  }
+
+  /**
+   * Records the outcome of a change. An unknown one is the sign of a fault, which the changes just
+   * before it are the most likely not to survive; no overwrite may hide that.
+   */
+  void complete(Change change, BallastCall call) {
+    change.complete(call);
+    if (call.outcome() == Op.Type.OK) {
+      latestKeys.addLast(change.key);
+      if (latestKeys.size() > LATEST_KEYS) {
+        latestKeys.removeFirst();
+      }
+    } else if (call.outcome() == Op.Type.INFO) {
+      latestKeys.forEach(key -> key.isKept = true);
+    }
   }
 
   /** Checks a read against the key's possible values; empty if it matches. */

@@ -199,7 +199,7 @@ public final class BallastLoad implements AutoCloseable {
         node,
         completion -> {
           pendingChanges--;
-          change.complete(BallastCall.of(node, startNanos, elapsedNanos(), completion));
+          ledger.complete(change, BallastCall.of(node, startNanos, elapsedNanos(), completion));
           boolean isAcknowledged = completion.type() == Op.Type.OK;
           if (isAcknowledged) {
             recordAcknowledged(request.value());

@@ -161,6 +161,28 @@ class BallastRunTest {
   }
 
   @Test
+  void does_not_overwrite_what_was_acknowledged_just_before_a_fault() {
+    List<Op> changes = new ArrayList<>();
+    run.system.distortion =
+        (op, done) -> {
+          if (!isBallast(op) || op.f().equals("read")) {
+            return done;
+          }
+          changes.add(op);
+          return changes.size() % 100 == 0 ? new Completion(Op.Type.INFO, null, Map.of()) : done;
+        };
+
+    assertEquals(List.of(), verdict(true).reasons());
+
+    List<Object> keys = changes.stream().map(Op::key).toList();
+    assertTrue(keys.size() > 1_000);
+    for (int unknown = 99; unknown < keys.size(); unknown += 100) {
+      List<Object> later = keys.subList(Math.min(unknown + 8, keys.size()), keys.size());
+      assertFalse(later.contains(keys.get(unknown - 2)), "change " + (unknown - 2));
+    }
+  }
+
+  @Test
   void finds_one_old_key_that_one_node_has_lost() {
     run.system.distortion =
         (op, done) ->
