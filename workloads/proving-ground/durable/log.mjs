@@ -1,13 +1,14 @@
 // @ts-check
-// Registers in an append-only log, behind HTTP: log.mjs IP PORT FILE on|off
+// Registers in an append-only log, behind HTTP: log.mjs IP PORT FILE on|off|mostly fatal|ignored
 import { open } from "node:fs/promises";
 import { createServer } from "node:http";
 import { argv } from "node:process";
 
-const [ip, port, file, sync] = argv.slice(2);
+const [ip, port, file, sync, errors] = argv.slice(2);
 const log = await open(file, "a+");
 /** @type {Map<string, string>} */
 const values = new Map();
+let changes = 0;
 
 async function recover() {
   const content = await log.readFile();
@@ -18,7 +19,7 @@ async function recover() {
   }
   await log.truncate(end);
   // After a kill the log may have unsynced records, which clients are about to read.
-  if (sync === "on") await log.datasync();
+  if (sync !== "off") await log.datasync();
 }
 
 /**
@@ -26,8 +27,13 @@ async function recover() {
  * @param {string} value empty to delete it
  */
 async function store(key, value) {
-  await log.appendFile(JSON.stringify([key, value]) + "\n");
-  if (sync === "on") await log.datasync();
+  try {
+    await log.appendFile(JSON.stringify([key, value]) + "\n");
+  } catch (error) {
+    if (errors === "fatal") throw error;
+  }
+  changes += 1;
+  if (sync === "on" || (sync === "mostly" && changes % 200 !== 0)) await log.datasync();
   values.set(key, value);
 }
 

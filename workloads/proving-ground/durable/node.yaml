@@ -1,6 +1,6 @@
 name: Node.js
-variables: {sync: ["on", "off"]}
-command: node log.mjs {ip} {client} {data}/log {var.sync}
+variables: {sync: ["on", "off", mostly], errors: [fatal, ignored]}
+command: node log.mjs {ip} {client} {data}/log {var.sync} {var.errors}
 ports: [client]
 read: {http: "GET http://{address}:{client}/{key}"}
 write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
