@@ -22,10 +22,12 @@ import minos.suite.schedule.InventedStore.Job;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("computing")
 @DisplayName("Nights with invented bugs, shards, kills and budgets")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class InventedNightsTest {

@@ -93,7 +93,7 @@ class SecondBugTest extends QuarantinedNights {
     night(failed(GAP));
     CaseReport other = inQueues(failed(seen(SKIPPED)));
 
-    assertEquals(0, night(replays(GAP, 2, run()), other));
+    assertEquals(0, night(replays(GAP, 2, run()), other, passed(1)));
     assertEquals(1, night(replays(GAP, 2, run()), other));
     assertEquals(1, night(other));
     assertWarnings("probably another bug");
