@@ -103,7 +103,7 @@ class SecondBugTest extends QuarantinedNights {
 
     night(inQueues(failed(shrunk(SKIPPED))));
     assertTrue(only().isReproducible());
-    assertEquals(0, night(other));
+    assertEquals(0, night(other, passed(1)));
   }
 
   @Test
