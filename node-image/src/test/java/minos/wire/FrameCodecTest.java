@@ -39,6 +39,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A frame")
@@ -206,6 +207,7 @@ class FrameCodecTest {
   }
 
   @Test
+  @Tag("long")
   void made_of_random_bytes_is_malformed_or_a_frame_but_never_anything_worse() {
     Random random = new Random(1);
     int refused = 0;

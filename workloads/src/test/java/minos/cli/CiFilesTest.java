@@ -95,6 +95,7 @@ class CiFilesTest {
   }
 
   @Test
+  @Tag("long")
   void have_a_Jenkinsfile_that_is_Groovy_and_a_declarative_pipeline() throws IOException {
     String file = Files.readString(CI.resolve("Jenkinsfile"));
 

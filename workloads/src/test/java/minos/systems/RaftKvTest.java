@@ -117,6 +117,7 @@ class RaftKvTest {
   }
 
   @Test
+  @Tag("long")
   void sends_a_snapshot_to_one_that_was_away_for_longer_than_logs_are_kept(@TempDir Path folder)
       throws Exception {
     Cluster cluster = start(SimSettings.RELIABLE);

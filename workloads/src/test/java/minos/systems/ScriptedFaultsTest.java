@@ -49,6 +49,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The faults of a script")
@@ -70,6 +71,7 @@ class ScriptedFaultsTest {
   private final List<String> wrong = new ArrayList<>();
 
   @Test
+  @Tag("long")
   void begin_and_end_at_their_own_times_however_they_overlap() throws ClusterFailed {
     int overlaps = 0;
     for (long seed = SEED; seed < SEED + SCRIPTS; seed++) {

@@ -22,10 +22,12 @@ import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A run with several kinds of objects")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class MixedWorkloadTest {
   private static final Duration LOAD = Duration.ofSeconds(10);
 

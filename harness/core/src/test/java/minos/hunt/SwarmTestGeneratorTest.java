@@ -17,10 +17,12 @@ import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A swarm of tests")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class SwarmTestGeneratorTest {
   /** Simulated nodes have no versions, and no store can notice an older copy of its files. */
   private static final EnumSet<BuiltInFaultType> NOT_HUNTED =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
 import org.testcontainers.dockerclient.TransportConfig;
 
 @DisplayName("An engine that does not answer")
@@ -52,6 +53,7 @@ class EngineTest {
   }
 
   @Test
+  @Tag("long")
   void is_given_up_soon_where_it_accepts_and_is_silent(@TempDir Path folder) throws IOException {
     Path socket = folder.resolve("mute.sock");
     try (ServerSocketChannel mute = listening(socket)) {

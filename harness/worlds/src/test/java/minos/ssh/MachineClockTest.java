@@ -19,6 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The clock of a machine")
@@ -109,6 +110,7 @@ class MachineClockTest {
   }
 
   @Test
+  @Tag("long")
   void is_changed_by_one_run_at_a_time_and_never_twice_by_one_command() throws Exception {
     RemoteHost host = connect();
 

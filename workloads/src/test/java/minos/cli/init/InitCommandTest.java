@@ -222,6 +222,7 @@ class InitCommandTest {
   }
 
   @Test
+  @Tag("long")
   void copies_settings_that_servers_read_and_objects_to_data_that_stays_in_the_project()
       throws Exception {
     assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");

@@ -80,6 +80,7 @@ class SequentialConsistencyTest {
   }
 
   @Test
+  @Tag("long")
   void stops_where_its_memory_ends() {
     SplittableRandom random = new SplittableRandom(1);
     History history = withLostWrite(LaggingReplicas.history(random, 300, 5));

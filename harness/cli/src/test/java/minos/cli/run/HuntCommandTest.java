@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("minos hunt")
@@ -132,6 +133,7 @@ class HuntCommandTest {
   }
 
   @Test
+  @Tag("long")
   void says_where_a_flaw_is_caught_less_surely_than_before() throws IOException {
     Path matrix = folder.resolve("matrix.json");
     hunt("--json", matrix.toString());

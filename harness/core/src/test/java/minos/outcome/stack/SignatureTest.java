@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The samples are what the runtimes have printed for small programs of ours. */
@@ -141,6 +142,7 @@ class SignatureTest {
   }
 
   @Test
+  @Tag("long")
   void stays_short_for_any_mix_of_broken_reports() {
     SplittableRandom random = new SplittableRandom(1);
     String all =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 @DisplayName("A request to a store")
@@ -115,6 +116,7 @@ class RequestSenderTest {
   }
 
   @Test
+  @Tag("long")
   void has_no_answer_if_its_command_leaves_a_program_that_could_write_more() {
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       RequestResult result =

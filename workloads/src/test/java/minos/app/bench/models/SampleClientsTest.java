@@ -14,8 +14,10 @@ import minos.history.Operation;
 import minos.library.LinearizabilityCheck;
 import minos.model.Model;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class SampleClientsTest {
   static List<SampleObject<?>> objects() {
     return SampleObject.all();

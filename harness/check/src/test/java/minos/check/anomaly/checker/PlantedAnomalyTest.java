@@ -75,6 +75,7 @@ class PlantedAnomalyTest {
 
   /** Transactions append twice to a list, but only the second element is ever read. */
   @Test
+  @Tag("long")
   void lost_appends_are_found_though_the_rest_of_their_transactions_is_there() {
     TransactionScript play = SerialStore.of(new SplittableRandom(1), 5_000, 5, true);
     Set<Object> lost =

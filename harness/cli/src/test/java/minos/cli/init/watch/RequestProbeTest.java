@@ -20,6 +20,7 @@ import minos.store.request.RequestSender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestProbeTest {
@@ -87,6 +88,7 @@ class RequestProbeTest {
 
   @ParameterizedTest
   @CsvSource({"true, Request-Id: {request-id}", "false, Request-Id: r1"})
+  @Tag("long")
   void gives_each_write_an_id_only_if_the_store_ignores_a_repeated_one(
       boolean ignores, String header) throws IOException, BadArguments {
     Map<String, String> values = new ConcurrentHashMap<>();
