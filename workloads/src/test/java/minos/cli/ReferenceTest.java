@@ -18,12 +18,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.aggregate.AggregateChecks;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.NamedFaults;
 import minos.fault.schedule.SchedulePattern;
 import minos.model.Models;
+import minos.outcome.Cause;
 import minos.run.Workload;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -58,6 +60,19 @@ class ReferenceTest {
     line.getSubcommands().values().forEach(command -> add(command, page, commandsByOption));
 
     assertUpToDate("commands.md", page.toString());
+  }
+
+  @Test
+  void lists_every_class_of_causes() throws IOException {
+    String page = Files.readString(DOCS.resolve("causes.md"));
+
+    assertEquals(
+        List.of(),
+        Stream.of(Cause.Kind.values())
+            .map(Cause::label)
+            .filter(it -> !page.contains("\n| `" + it + "` |"))
+            .toList(),
+        "add their rows to docs/reference/causes.md");
   }
 
   @Test

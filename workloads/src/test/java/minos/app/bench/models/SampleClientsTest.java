@@ -13,8 +13,8 @@ import minos.history.History;
 import minos.history.Operation;
 import minos.library.LinearizabilityCheck;
 import minos.model.Model;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")

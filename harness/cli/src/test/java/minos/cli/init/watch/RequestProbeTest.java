@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import minos.cli.BadArguments;
 import minos.cli.init.project.DescriptionText;
 import minos.store.request.RequestSender;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestProbeTest {
