@@ -128,14 +128,16 @@ final class CheckPhase {
   /** Leaves out what another finding reports, and what a fault or the description allows. */
   private DeadThreads deadThreads(Outcome outcome, LogLineCheck logLines) {
     Crashes crashes = Crashes.of(outcome);
-    return new DeadThreads((line, report) ->
-        crashes.include(line)
-            || crashes.have(report.signature())
-            || logLines.forbids(line.text() + "\n" + report.signature().reason())
-            || logLines.isExcusedByFault(line)
-            || logLines.isDuringStop(line)
-            || (request.system() instanceof DescribedStore store
-                && store.expectsExit(report.text())));
+    return new DeadThreads((line, report) -> {
+      // The text of a report may go on into later errors.
+      String death = line.text() + "\n" + report.signature().reason();
+      return crashes.include(line)
+          || crashes.have(report.signature())
+          || logLines.forbids(death)
+          || logLines.isExcusedByFault(line)
+          || logLines.isDuringStop(line)
+          || (request.system() instanceof DescribedStore store && store.expectsExit(death));
+    });
   }
 
   private static Coverage withUntestedAssertions(

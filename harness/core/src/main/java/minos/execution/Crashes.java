@@ -30,7 +30,7 @@ record Crashes(List<Finding> findings) {
         .map(Finding::evidence)
         .filter(crash -> crash.node().equals(Optional.of(line.node())))
         .anyMatch(crash ->
-            Math.abs(crash.nanos().orElse(line.nanos()) - line.nanos()) <= DYING_NANOS
+            crash.nanos().stream().anyMatch(exit -> Math.abs(exit - line.nanos()) <= DYING_NANOS)
                 || crash.report().lines().map(Crashes::withoutNumbers).anyMatch(text::equals));
   }
 

@@ -3,8 +3,12 @@ package minos.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import minos.cluster.LogLineRules;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.ErrorReport;
 import minos.outcome.stack.Signature;
 import minos.results.logs.NodeLogs;
 import minos.text.BundledText;
@@ -105,6 +109,27 @@ class LogReportsTest {
         new DeadThreads((line, report) -> false)
             .findIn(lines(log)).stream().map(it -> it.signature().describe()).toList());
     assertEquals(List.of(), new DeadThreads((line, report) -> true).findIn(lines(log)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n1, 9.6, lost the lock, true",
+    "n1, 9.4, lost the lock, false",
+    "n2, 9.6, lost the lock, false",
+    "n1, 20, panic: index 8, true"
+  })
+  void belong_to_a_crash_only_just_before_it_or_with_its_text(
+      String node, double seconds, String text, boolean belongs) {
+    Finding crash =
+        Finding.of(RunCheck.NODES, /* isViolation= */ false, List.of("Node failed."))
+            .with(
+                ErrorReport.ofLogLine(List.of("panic: index 7")),
+                "n1",
+                OptionalLong.of(10_000_000_000L));
+
+    assertEquals(
+        belongs,
+        new Crashes(List.of(crash)).include(new NodeLogs.Line((long) (seconds * 1e9), node, text)));
   }
 
   @Test
