@@ -146,7 +146,8 @@ class FindingsRunTest {
   void keeps_what_a_server_has_logged_apart_from_its_later_crash() throws Exception {
     Path store = describe("fails-thrice");
     Files.writeString(store, Files.readString(store) + "logs-must-not: [CORRUPT]");
-    try (MinosProcess run = minos("run", "--program=" + store, "--faults=none", "--time=5s")) {
+    try (MinosProcess run =
+        minos("run", "--program=" + store, "--faults=none", "--time=5s", "--recovery=1s")) {
       assertEnds(run, 1);
       assertEquals(
           Set.of("KeyError: 'N'", "AssertionError: index out of order", "CORRUPT page"),

@@ -248,7 +248,7 @@ class SuiteSchedulerTest extends SchedulerFixture {
 
   @Test
   void lets_cases_go_first_after_a_third_of_the_budget_and_gives_the_rest_to_replays() {
-    budget = Optional.of(Duration.ofSeconds(900));
+    budget = Optional.of(Duration.ofMinutes(15));
     start(replay(9), real("a", 1));
     end(run());
     assertActive(0);
