@@ -1,11 +1,12 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.PARTITION;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,33 +25,23 @@ import minos.fault.NodeChange;
  * Draws the rounds that create or await a weak moment of the store, and then strike it. A correct
  * store survives each.
  */
-final class AimedRound {
+record AimedRound(DenseTargets targets, RoundBuilder steps) {
   /** A slow call lets the other threads of a server acknowledge what it has yet to store. */
   private static final int HOLD_MILLIS = 50;
 
   private static final int AT_CALL_PERCENT = 75;
   private static final String NEXT_CALL = CallPoint.NUMBERED_KIND_PREFIX + 1;
 
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-
-  AimedRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-  }
-
   boolean canStrikeHolder(Predicate<FaultType> strike) {
-    return has(strike) && (targets.followers().isEmpty() || canPartition());
+    return steps.has(strike) && (targets.followers().isEmpty() || canPartition());
   }
 
   boolean canDamageHolder() {
-    return canPartition() && has(AimedRound::damagesLog);
+    return canPartition() && steps.has(AimedRound::damagesLog);
   }
 
   boolean canPartition() {
-    return targets.followers().size() > 1 && has(FaultType::isNodePartition);
+    return targets.followers().size() > 1 && steps.has(PARTITION);
   }
 
   /**
@@ -63,12 +54,10 @@ final class AimedRound {
         () -> {
           steps.await(StoreEvent.Kind.UNSYNCED_WRITE, RoundStep.Purpose.WEAK_MOMENT);
           // An ordinary power loss takes so long that the sync of the next write may save this one.
-          return has(BuiltInFaultType.POWER_LOSS_AT_CALL::equals)
+          return steps.has(BuiltInFaultType.POWER_LOSS_AT_CALL::equals)
                   && steps.percentChance(AT_CALL_PERCENT)
               ? atCall(NEXT_CALL, CallPoint.Action.POWER_LOSS, AimedRound::lateNode)
-              : inject(
-                  FaultType::losesPowerImmediately,
-                  (now, type) -> Fault.onNodes(type, othersThanHolders(now)));
+              : steps.injectOn(FaultType::losesPowerImmediately, AimedRound::othersThanHolders);
         });
   }
 
@@ -111,9 +100,7 @@ final class AimedRound {
     }
     RoundStep laggardHeal = leaveBareMajority();
     RoundStep restart = strike.get();
-    RoundStep holderHeal =
-        inject(
-            FaultType::isNodePartition, (now, type) -> now.onNodes(type, otherHolders.apply(now)));
+    RoundStep holderHeal = steps.injectOn(PARTITION, otherHolders);
     steps.add(restart);
     steps.add(laggardHeal);
     healAfterReads(holderHeal);
@@ -127,9 +114,8 @@ final class AimedRound {
   List<RoundStep> damageHolder() {
     RoundStep laggardHeal = leaveBareMajority();
     steps.add(new RoundStep.RunLoad(/* electionTimes= */ 1));
-    RoundStep holderHeal =
-        inject(FaultType::isNodePartition, DenseTargets::leaderInLargestMinority);
-    RoundStep restore = inject(AimedRound::damagesLog, DenseTargets::onConnectedNodes);
+    RoundStep holderHeal = steps.inject(PARTITION, DenseTargets::leaderInLargestMinority);
+    RoundStep restore = steps.inject(AimedRound::damagesLog, DenseTargets::onConnectedNodes);
     steps.add(laggardHeal);
     // A correct node refuses to start, so this is no sample of an election.
     steps.add(new RoundStep.WaitElectionTimes(/* electionTimes= */ 2, /* minFaultAgeNanos= */ 0));
@@ -145,19 +131,17 @@ final class AimedRound {
   List<RoundStep> cutOffLocalReader() {
     steps.await(StoreEvent.Kind.LOCAL_READ, RoundStep.Purpose.WEAK_MOMENT);
     Optional<RoundStep> clockHeal =
-        has(BuiltInFaultType.CLOCK_JUMP::equals)
-            ? Optional.of(inject(BuiltInFaultType.CLOCK_JUMP::equals, AimedRound::setClockBack))
+        steps.has(BuiltInFaultType.CLOCK_JUMP::equals)
+            ? Optional.of(
+                steps.inject(BuiltInFaultType.CLOCK_JUMP::equals, AimedRound::setClockBack))
             : Optional.empty();
-    healAfterReads(
-        inject(
-            FaultType::isNodePartition,
-            (now, type) -> now.onNodes(type, List.of(localReader(now)))));
+    healAfterReads(steps.injectOn(PARTITION, now -> List.of(localReader(now))));
     clockHeal.ifPresent(steps::add);
     return steps.finish();
   }
 
   private RoundStep leaveBareMajority() {
-    RoundStep heal = inject(FaultType::isNodePartition, DenseTargets::followers);
+    RoundStep heal = steps.inject(PARTITION, DenseTargets::followers);
     steps.await(StoreEvent.Kind.WRITE, RoundStep.Purpose.MAJORITY);
     return heal;
   }
@@ -213,7 +197,7 @@ final class AimedRound {
             : BuiltInFaultType.POWER_LOSS_AT_CALL;
     CallPoint point =
         new CallPoint(kind, /* isAfterCall= */ false, HOLD_MILLIS, action, CallPoint.Timing.NOW);
-    return inject(
+    return steps.inject(
         wanted::equals,
         (now, type) -> RoundBuilder.changing(type, node.apply(now), new NodeChange.AtCall(point)));
   }
@@ -233,15 +217,5 @@ final class AimedRound {
 
   private static boolean damagesLog(FaultType type) {
     return BugClass.DAMAGED_LOGS.topic().types().contains(type);
-  }
-
-  private boolean has(Predicate<FaultType> filter) {
-    return faults.hasTypeMatching(filter.and(targets::isSelectedForMainRole));
-  }
-
-  private RoundStep inject(
-      Predicate<FaultType> filter, BiFunction<DenseTargets, FaultType, Fault> target) {
-    return steps.inject(
-        faults.draw(filter.and(targets::isSelectedForMainRole)).orElseThrow(), target);
   }
 }

@@ -13,7 +13,7 @@ import minos.fault.schedule.RoundStep.Purpose;
  * resetting its connections. An interruption needs neither a restart nor an election, which take
  * most of a slow store's time, and the other nodes serve clients throughout.
  */
-final class CatchUpRound {
+record CatchUpRound(DenseTargets targets, RoundBuilder steps) {
 
   private static final int INTERRUPTIONS_MIN = 4;
   private static final int INTERRUPTIONS_MAX = 10;
@@ -32,21 +32,9 @@ final class CatchUpRound {
 
   private static final int MAKE_LEADER_PERCENT = 50;
 
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-
-  CatchUpRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-  }
-
   /** The round needs connection resets: to TCP, briefly dropping packets is only a delay. */
   boolean isPossible() {
-    return targets.followers().size() > 1
-        && faults.hasTypeMatching(PARTITION_REJECT::equals)
-        && targets.isSelectedForMainRole(PARTITION_REJECT);
+    return targets.followers().size() > 1 && steps.has(PARTITION_REJECT::equals);
   }
 
   /**
@@ -60,7 +48,8 @@ final class CatchUpRound {
     steps.add(new RoundStep.Sleep(lagNanos));
     long interruptions = steps.nextSeed().between(INTERRUPTIONS_MIN, INTERRUPTIONS_MAX + 1);
     for (int i = 0; i < interruptions; i++) {
-      boolean isAtSyscall = canStall() && steps.percentChance(AT_SYSCALL_PERCENT);
+      boolean isAtSyscall =
+          steps.has(STALL_AT_CALL::equals) && steps.percentChance(AT_SYSCALL_PERCENT);
       heal = isAtSyscall ? interruptAtSyscall(heal) : interruptAtRandomTime(heal);
       steps.await(Kind.WRITE, Purpose.MAJORITY);
     }
@@ -69,7 +58,7 @@ final class CatchUpRound {
       // Check recovery first: the election below could hide that the store is stuck.
       steps.awaitRecovery();
       // As the leader, the follower shows clients whatever it got wrong.
-      new SuccessionRound(faults, targets, steps).promoteFirstFollower();
+      new SuccessionRound(targets, steps).promoteFirstFollower();
     }
     return steps.finish();
   }
@@ -103,15 +92,7 @@ final class CatchUpRound {
   }
 
   private RoundStep cutOffFollower() {
-    List<String> side = List.of(follower());
-    return steps.inject(
-        faults.draw(PARTITION_REJECT::equals).orElseThrow(),
-        (chooser, type) -> chooser.onNodes(type, side));
-  }
-
-  private boolean canStall() {
-    return faults.hasTypeMatching(STALL_AT_CALL::equals)
-        && targets.isSelectedForMainRole(STALL_AT_CALL);
+    return steps.inject(PARTITION_REJECT::equals, List.of(follower()));
   }
 
   private String follower() {

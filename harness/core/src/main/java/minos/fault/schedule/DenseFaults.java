@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import minos.fault.BuiltInFaultType;
+import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.generate.Seed;
@@ -16,6 +17,12 @@ import minos.generate.Seed;
  * are healed together).
  */
 final class DenseFaults {
+  static final Predicate<FaultType> ISOLATION = hasDenseUse(DenseUse.CUTS_OFF_NODES);
+  static final Predicate<FaultType> PARTITION = FaultType::isNodePartition;
+  static final Predicate<FaultType> KILL = ISOLATION.and(it -> it.family() == Fault.Family.KILL);
+  static final Predicate<FaultType> PAUSE = it -> it.family() == Fault.Family.PAUSE;
+  static final Predicate<FaultType> DELAY = BuiltInFaultType.PACKETS_DELAY::equals;
+  static final Predicate<FaultType> AT_CALL = hasDenseUse(DenseUse.AT_CALL);
 
   private final List<FaultType> types;
   private final List<FaultType> untested;
@@ -26,6 +33,10 @@ final class DenseFaults {
     this.types = new ArrayList<>(types);
     this.untested = new ArrayList<>(untested);
     this.seed = seed;
+  }
+
+  static Predicate<FaultType> hasDenseUse(DenseUse use) {
+    return type -> type.denseUse() == use;
   }
 
   boolean hasTypeMatching(Predicate<FaultType> filter) {
@@ -75,10 +86,8 @@ final class DenseFaults {
    * that reset connections. Does nothing while a pause or partition is untested.
    */
   void avoidSilentOutages() {
-    Predicate<FaultType> isPause = type -> type.family() == Fault.Family.PAUSE;
-    if (types.contains(BuiltInFaultType.PARTITION_REJECT)
-        && !hasUntested(isPause.or(FaultType::isNodePartition))) {
-      types.removeIf(isPause);
+    if (types.contains(BuiltInFaultType.PARTITION_REJECT) && !hasUntested(PAUSE.or(PARTITION))) {
+      types.removeIf(PAUSE);
       pinPartitionType(BuiltInFaultType.PARTITION_REJECT);
     }
   }

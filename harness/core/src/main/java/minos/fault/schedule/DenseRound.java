@@ -1,5 +1,11 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.ISOLATION;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.DenseFaults.PARTITION;
+import static minos.fault.schedule.DenseFaults.PAUSE;
+import static minos.fault.schedule.DenseFaults.hasDenseUse;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,18 +105,14 @@ final class DenseRound {
   }
 
   boolean canIsolate() {
-    return faults.hasTypeMatching(hasDenseUse(DenseUse.CUTS_OFF_NODES));
+    return faults.hasTypeMatching(ISOLATION);
   }
 
   /**
    * Isolates the leader for at least 110% of the failover time, so that leases and sessions expire.
    */
   List<RoundStep> longIsolation() {
-    FaultType type =
-        faults
-            .draw(FaultType::isNodePartition)
-            .or(() -> faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES)))
-            .orElseThrow();
+    FaultType type = faults.draw(PARTITION).or(() -> faults.draw(ISOLATION)).orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leaderInLargestMinority));
     steps.awaitElection();
     long minFaultAgeNanos = view.failoverNanos() * 11 / 10;
@@ -223,8 +225,7 @@ final class DenseRound {
   }
 
   private boolean canPauseAndIsolate() {
-    return faults.hasTypeMatching(FaultType::isNodePartition)
-        && faults.hasTypeMatching(DenseRound::isPause);
+    return faults.hasTypeMatching(PARTITION) && faults.hasTypeMatching(PAUSE);
   }
 
   /**
@@ -232,11 +233,9 @@ final class DenseRound {
    * partition, it would hear from the new leader and step down before serving a stale read.
    */
   private void pauseAndIsolateLeader() {
-    RoundStep resume =
-        steps.inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
+    RoundStep resume = steps.inject(faults.draw(PAUSE).orElseThrow(), DenseTargets::leader);
     RoundStep heal =
-        steps.inject(
-            faults.draw(FaultType::isNodePartition).orElseThrow(), DenseTargets::isolatePaused);
+        steps.inject(faults.draw(PARTITION).orElseThrow(), DenseTargets::isolatePaused);
     steps.addAll(moveHeals);
     moveHeals.clear();
     moveHeals.add(heal);
@@ -271,19 +270,16 @@ final class DenseRound {
 
   private Optional<FaultType> drawIsolationType() {
     boolean hasUntestedNonPartition =
-        faults.hasUntested(
-            hasDenseUse(DenseUse.CUTS_OFF_NODES).and(type -> !type.isNodePartition()));
+        faults.hasUntested(ISOLATION.and(type -> !type.isNodePartition()));
     boolean isPartition = !hasUntestedNonPartition && steps.percentChance(style.partitionPercent());
     return faults
-        .draw(
-            hasDenseUse(DenseUse.CUTS_OFF_NODES).and(type -> type.isNodePartition() == isPartition))
-        .or(() -> faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES)));
+        .draw(ISOLATION.and(type -> type.isNodePartition() == isPartition))
+        .or(() -> faults.draw(ISOLATION));
   }
 
   /** Kills and immediately restarts nodes, if a kill fault is selected. */
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
-    Optional<FaultType> type =
-        faults.draw(hasDenseUse(DenseUse.CUTS_OFF_NODES).and(it -> it.family() == Family.KILL));
+    Optional<FaultType> type = faults.draw(KILL);
     if (type.isPresent()) {
       RoundStep startAgain = steps.inject(type.get(), target);
       steps.add(startAgain);
@@ -322,13 +318,5 @@ final class DenseRound {
     steps.addAll(moveHeals);
     steps.addAll(roundHeals);
     return steps.finish();
-  }
-
-  static Predicate<FaultType> hasDenseUse(DenseUse use) {
-    return type -> type.denseUse() == use;
-  }
-
-  private static boolean isPause(FaultType type) {
-    return type.family() == Family.PAUSE;
   }
 }

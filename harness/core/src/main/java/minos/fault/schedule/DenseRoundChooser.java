@@ -41,14 +41,14 @@ final class DenseRoundChooser {
     this.seed = targets.seed();
     this.past = past;
     this.faults = new DenseFaults(now.allowedTypes(), now.preferredTypes(), seed.child("types"));
-    this.steps = new RoundBuilder(targets, past.faultCount(), seed);
+    this.steps = new RoundBuilder(faults, targets, past.faultCount(), seed);
     this.moves = new DenseRound(faults, targets, steps, seed);
-    this.aimed = new AimedRound(faults, targets, steps);
-    this.maintenance = new MaintenanceRound(faults, targets, steps);
-    this.succession = new SuccessionRound(faults, targets, steps);
-    this.outage = new OutageRound(faults, targets, steps);
-    this.catchUp = new CatchUpRound(faults, targets, steps);
-    this.formerLeader = new FormerLeaderRound(faults, targets, steps);
+    this.aimed = new AimedRound(targets, steps);
+    this.maintenance = new MaintenanceRound(targets, steps);
+    this.succession = new SuccessionRound(targets, steps);
+    this.outage = new OutageRound(targets, steps);
+    this.catchUp = new CatchUpRound(targets, steps);
+    this.formerLeader = new FormerLeaderRound(targets, steps);
   }
 
   Choice choose() {

@@ -1,15 +1,13 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.DELAY;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.DenseFaults.PARTITION;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.StoreEvent.Kind;
-import minos.fault.BuiltInFaultType;
-import minos.fault.DenseUse;
-import minos.fault.Fault.Family;
-import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
@@ -19,25 +17,7 @@ import minos.fault.schedule.RoundStep.Purpose;
  *
  * <p>Injecting a fault returns the step that heals it; the fault lasts until that step is added.
  */
-final class FormerLeaderRound {
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-  private final String formerLeader;
-  private final Predicate<FaultType> isPartition;
-  private final Predicate<FaultType> isKill;
-
-  FormerLeaderRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-    this.formerLeader = targets.leader();
-    Predicate<FaultType> isolatesNodes =
-        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
-    this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
-    this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-  }
-
+record FormerLeaderRound(DenseTargets targets, RoundBuilder steps) {
   /**
    * Whether this round can run. The store must report its leader: inferring the new leader from its
    * first write would be too late, since it has to be cut off before that write.
@@ -45,8 +25,8 @@ final class FormerLeaderRound {
   boolean isPossible() {
     return targets.view().leader().isPresent()
         && targets.followers().size() > 1
-        && faults.hasTypeMatching(isPartition)
-        && faults.hasTypeMatching(isKill);
+        && steps.has(PARTITION)
+        && steps.has(KILL);
   }
 
   List<RoundStep> draw() {
@@ -71,12 +51,11 @@ final class FormerLeaderRound {
   private void returnBeforeNewLeader() {
     // A delay keeps the new leader's first entry in flight until that leader is cut off.
     Optional<RoundStep> delayHeal =
-        faults.draw(BuiltInFaultType.PACKETS_DELAY::equals).map(steps::delayAllPackets);
+        steps.has(DELAY) ? Optional.of(steps.delayAllPackets(steps.draw(DELAY))) : Optional.empty();
     RoundStep formerLeaderHeal = cutOffLeader();
     steps.awaitElection();
     RoundStep newLeaderHeal = cutOffLeader();
-    RoundStep voterRestart =
-        steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes);
+    RoundStep voterRestart = steps.inject(KILL, DenseTargets::onConnectedNodes);
     steps.add(voterRestart);
     steps.add(formerLeaderHeal);
     delayHeal.ifPresent(steps::add);
@@ -95,20 +74,20 @@ final class FormerLeaderRound {
    * </pre>
    */
   private void reelectAfterRestart() {
-    RoundStep formerLeaderHeal =
-        steps.inject(faults.draw(isPartition).orElseThrow(), DenseTargets::leaderInLargestMinority);
+    RoundStep formerLeaderHeal = steps.inject(PARTITION, DenseTargets::leaderInLargestMinority);
     steps.awaitElection();
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     // Let clients read that write at the former leader.
     steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.25));
-    RoundStep formerLeaderRestart = inject(isKill, chooser -> List.of(formerLeader));
+    RoundStep formerLeaderRestart = steps.inject(KILL, List.of(targets.leader()));
     steps.add(formerLeaderRestart);
     steps.add(formerLeaderHeal);
     RoundStep voterHeal =
-        inject(isPartition, chooser -> minorityWithoutFormerLeader(chooser.followers()));
+        steps.injectOn(PARTITION, chooser -> minorityWithoutFormerLeader(chooser.followers()));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     RoundStep newLeaderHeal =
-        inject(isPartition, chooser -> minorityWithoutFormerLeader(leaderAndFollowers(chooser)));
+        steps.injectOn(
+            PARTITION, chooser -> minorityWithoutFormerLeader(leaderAndFollowers(chooser)));
     steps.add(voterHeal);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.add(newLeaderHeal);
@@ -116,7 +95,7 @@ final class FormerLeaderRound {
 
   private List<String> minorityWithoutFormerLeader(List<String> candidates) {
     return candidates.stream()
-        .filter(node -> !node.equals(formerLeader))
+        .filter(node -> !node.equals(targets.leader()))
         .limit(targets.minoritySize())
         .toList();
   }
@@ -126,14 +105,6 @@ final class FormerLeaderRound {
   }
 
   private RoundStep cutOffLeader() {
-    return inject(isPartition, chooser -> List.of(chooser.leader()));
-  }
-
-  /** Adds a fault whose nodes are chosen when it begins, and returns the step that heals it. */
-  private RoundStep inject(
-      Predicate<FaultType> filter, Function<DenseTargets, List<String>> nodes) {
-    return steps.inject(
-        faults.draw(filter).orElseThrow(),
-        (chooser, type) -> chooser.onNodes(type, nodes.apply(chooser)));
+    return steps.injectOn(PARTITION, chooser -> List.of(chooser.leader()));
   }
 }

@@ -1,11 +1,14 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.AT_CALL;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.DenseFaults.PARTITION;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
-import minos.fault.DenseUse;
 import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
@@ -16,7 +19,7 @@ import minos.fault.schedule.RoundStep.Purpose;
  * custom faults such as a compaction. If nodes have different roles, "leader" and "followers" refer
  * to the main role (the one whose leader the run tracks), and "other roles" to the rest.
  */
-final class MaintenanceRound {
+record MaintenanceRound(DenseTargets targets, RoundBuilder steps) {
   private static final int EVEN_ODDS_PERCENT = 50;
 
   /** A single server needs no elections, so more faults fit in a round. */
@@ -24,51 +27,26 @@ final class MaintenanceRound {
 
   private static final int FAULTS_PER_ROUND = 3;
 
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-
-  private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isSyscallFault;
-  private final Predicate<FaultType> isCustomFault;
-
-  MaintenanceRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-    this.isKill =
-        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES)
-            .and(type -> type.family() == Family.KILL)
-            .and(targets::isSelectedForMainRole);
-    this.isSyscallFault =
-        DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::isSelectedForMainRole);
-    // A custom fault must first run alone, to show that its command works.
-    this.isCustomFault =
-        type ->
-            type.family() == Family.CUSTOM
-                && !faults.hasUntested(type::equals)
-                && targets.isSelectedForMainRole(type);
+  /** A custom fault must first run alone, to show that its command works. */
+  private boolean isTestedCustomFault(FaultType type) {
+    return type.family() == Family.CUSTOM && !steps.hasUntested(type::equals);
   }
 
   boolean hasCustomFault() {
-    return faults.hasTypeMatching(isCustomFault);
+    return steps.has(this::isTestedCustomFault);
   }
 
   /** Whether a kill or a system call fault can interrupt a custom fault. */
   boolean canInterruptCustomFault() {
-    return hasCustomFault() && faults.hasTypeMatching(isKill.or(isSyscallFault));
+    return hasCustomFault() && steps.has(KILL.or(AT_CALL));
   }
 
   boolean hasSyscallFaults() {
-    return faults.hasTypeMatching(isSyscallFault);
+    return steps.has(AT_CALL);
   }
 
-  /**
-   * Injects several system call faults into one node, and may then make it leader.
-   *
-   * @param succession adds the steps that make a follower the next leader
-   */
-  List<RoundStep> drawSyscallFaults(SuccessionRound succession) {
+  /** Injects several system call faults into one node, and may then make it leader. */
+  List<RoundStep> drawSyscallFaults() {
     if (targets.otherRolesPercent() > 0 && steps.percentChance(targets.otherRolesPercent())) {
       return drawSyscallFaultsInOtherRoles();
     }
@@ -81,12 +59,12 @@ final class MaintenanceRound {
     for (int i = 0; i < faultCount; i++) {
       // Without followers, mix in crashes that wait for no system call. They include power losses,
       // which also discard unsynced overwrites, and plain kills, which keep unsynced data.
-      boolean usesKill =
-          followers.isEmpty() && faults.hasTypeMatching(isKill) && steps.percentChance(25);
-      injectAndHeal(usesKill ? isKill : isSyscallFault, node);
+      boolean usesKill = followers.isEmpty() && steps.has(KILL) && steps.percentChance(25);
+      injectAndHeal(usesKill ? KILL : AT_CALL, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
       steps.sleepUpToMillis(300);
     }
+    SuccessionRound succession = new SuccessionRound(targets, steps);
     if (!hitsLeader && succession.isPossible()) {
       succession.promoteFirstFollower();
     }
@@ -95,8 +73,7 @@ final class MaintenanceRound {
 
   private List<RoundStep> drawSyscallFaultsInOtherRoles() {
     for (int i = 0; i < FAULTS_PER_ROUND; i++) {
-      RoundStep heal =
-          steps.inject(faults.draw(isSyscallFault).orElseThrow(), DenseTargets::onOtherRole);
+      RoundStep heal = steps.inject(AT_CALL, DenseTargets::onOtherRole);
       steps.sleepUpToMillis(500);
       steps.add(heal);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
@@ -106,13 +83,12 @@ final class MaintenanceRound {
 
   /** Injects and heals a fault on one node. A stalled node may also be partitioned. */
   private void injectAndHeal(Predicate<FaultType> filter, String node) {
-    FaultType type = faults.draw(filter).orElseThrow();
+    FaultType type = steps.draw(filter);
     RoundStep heal = steps.inject(type, (chooser, any) -> Fault.onNodes(type, List.of(node)));
     List<RoundStep> heals = new ArrayList<>(List.of(heal));
     if (type == BuiltInFaultType.STALL_AT_CALL) {
-      FaultType partition = faults.draw(FaultType::isNodePartition).orElse(null);
-      if (partition != null && steps.percentChance(EVEN_ODDS_PERCENT)) {
-        heals.add(steps.inject(partition, (chooser, it) -> chooser.onNodes(it, List.of(node))));
+      if (steps.has(PARTITION) && steps.percentChance(EVEN_ODDS_PERCENT)) {
+        heals.add(steps.inject(PARTITION, List.of(node)));
       }
       steps.sleepUpToMillis(3_000);
     }
@@ -129,7 +105,7 @@ final class MaintenanceRound {
 
   /** Adds a custom fault, and optionally a crash during or just after it. */
   void addCustomFault(String node, boolean isInterrupted) {
-    FaultType customFault = faults.draw(isCustomFault).orElseThrow();
+    FaultType customFault = steps.draw(this::isTestedCustomFault);
     RoundStep customHeal =
         steps.inject(
             customFault,
@@ -140,13 +116,9 @@ final class MaintenanceRound {
       steps.add(customHeal);
       return;
     }
-    boolean usesSyscallFault =
-        hasSyscallFaults() && (!faults.hasTypeMatching(isKill) || steps.percentChance(75));
+    boolean usesSyscallFault = hasSyscallFaults() && (!steps.has(KILL) || steps.percentChance(75));
     steps.sleepUpToMillis(usesSyscallFault ? 50 : 300);
-    RoundStep restart =
-        steps.inject(
-            faults.draw(usesSyscallFault ? isSyscallFault : isKill).orElseThrow(),
-            (chooser, type) -> Fault.onNodes(type, List.of(node)));
+    RoundStep restart = steps.inject(usesSyscallFault ? AT_CALL : KILL, List.of(node));
     steps.add(customHeal);
     steps.add(restart);
   }

@@ -1,11 +1,14 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.ISOLATION;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.DenseFaults.PARTITION;
+
 import java.util.List;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
-import minos.fault.DenseUse;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
@@ -19,32 +22,12 @@ import minos.fault.schedule.RoundStep.Purpose;
  * majority where it can: losing the majority resets a store's election and replication state, which
  * hides bugs in that state.
  */
-final class OutageRound {
+record OutageRound(DenseTargets targets, RoundBuilder steps) {
   /** Some correct servers exit if their disk hangs for much longer. */
   private static final long STALL_NANOS_MAX = 12_000_000_000L;
 
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-  private final Predicate<FaultType> isolatesNodes;
-  private final Predicate<FaultType> isPartition;
-  private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isCrashAtSyscall;
-
-  OutageRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-    this.isolatesNodes =
-        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
-    this.isPartition = isolatesNodes.and(FaultType::isNodePartition);
-    this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    this.isCrashAtSyscall = type -> isCrashAtSyscall(type) && targets.isSelectedForMainRole(type);
-  }
-
-  static boolean isCrashAtSyscall(FaultType type) {
-    return type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
-  }
+  static final Predicate<FaultType> CRASH_AT_CALL =
+      type -> type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
 
   /**
    * Whether this round can be drawn. An armed crash may never fire, so another kind of round must
@@ -52,19 +35,20 @@ final class OutageRound {
    */
   boolean isPossible() {
     return targets.followers().size() > 1
-        && faults.hasTypeMatching(isPartition)
-        && faults.hasTypeMatching(isCrashAtSyscall)
-        && !faults.hasUntested(isCrashAtSyscall);
+        && steps.has(PARTITION)
+        && steps.has(CRASH_AT_CALL)
+        && !steps.hasUntested(CRASH_AT_CALL);
   }
 
   List<RoundStep> draw() {
-    boolean canStallSecondNode = keepsMajorityWithoutTwoNodes() && canStall();
+    boolean canStallSecondNode =
+        keepsMajorityWithoutTwoNodes() && steps.has(BuiltInFaultType.STALL_AT_CALL::equals);
     int leaderCrashPercent = keepsMajorityWithoutTwoNodes() ? 20 : 75;
     if (steps.percentChance(leaderCrashPercent)) {
       crashReturningLeader();
     } else if (!canStallSecondNode || steps.percentChance(20)) {
       crashVoter();
-    } else if (faults.hasTypeMatching(isKill) && steps.nextSeed().flip()) {
+    } else if (steps.has(KILL) && steps.nextSeed().flip()) {
       killInStalledElection();
     } else {
       stallLeaderOfAbsentFollower();
@@ -81,21 +65,18 @@ final class OutageRound {
    * isolation.
    */
   private void crashReturningLeader() {
-    RoundStep heal = isolate(targets.leader(), isPartition);
+    RoundStep heal = steps.inject(PARTITION, List.of(targets.leader()));
     steps.awaitElection();
     RoundStep restart =
-        rejoinWithSyscallFault(
-            List.of(heal), targets.leader(), faults.draw(isCrashAtSyscall).orElseThrow());
+        rejoinWithSyscallFault(List.of(heal), targets.leader(), steps.draw(CRASH_AT_CALL));
     steps.add(restart);
   }
 
   private void crashVoter() {
-    RoundStep heal = isolate(targets.leader(), isolatesNodes);
+    RoundStep heal = steps.inject(ISOLATION, List.of(targets.leader()));
     RoundStep restart =
         steps.injectAtSyscall(
-            faults.draw(isCrashAtSyscall).orElseThrow(),
-            targets.followers().getFirst(),
-            CallPoint.Timing.ARMED);
+            steps.draw(CRASH_AT_CALL), targets.followers().getFirst(), CallPoint.Timing.ARMED);
     steps.add(new RoundStep.AwaitArmedFault());
     if (keepsMajorityWithoutTwoNodes()) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
@@ -109,11 +90,11 @@ final class OutageRound {
    * another voter.
    */
   private void killInStalledElection() {
-    RoundStep heal = isolate(targets.leader(), isolatesNodes);
+    RoundStep heal = steps.inject(ISOLATION, List.of(targets.leader()));
     RoundStep endStall =
         steps.stallAtSyscall(targets.followers().getFirst(), stallNanos(), CallPoint.Timing.ARMED);
     steps.add(new RoundStep.AwaitArmedFault());
-    RoundStep restart = isolate(targets.followers().get(1), isKill);
+    RoundStep restart = steps.inject(KILL, List.of(targets.followers().get(1)));
     steps.add(endStall);
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(restart);
@@ -125,18 +106,13 @@ final class OutageRound {
     return Math.min(targets.view().failoverNanos() * 3 / 2, STALL_NANOS_MAX);
   }
 
-  private boolean canStall() {
-    return faults.hasTypeMatching(BuiltInFaultType.STALL_AT_CALL::equals)
-        && targets.isSelectedForMainRole(BuiltInFaultType.STALL_AT_CALL);
-  }
-
   /**
    * Stalls the leader's disk while one follower is cut off. The other followers can commit without
    * that disk, so the returning follower needs entries that the leader has not stored.
    */
   private void stallLeaderOfAbsentFollower() {
     long catchUpNanos = stallNanos() / 3;
-    RoundStep heal = isolate(targets.followers().getFirst(), isPartition);
+    RoundStep heal = steps.inject(PARTITION, List.of(targets.followers().getFirst()));
     RoundStep endStall = steps.stallAtSyscall(targets.leader(), stallNanos(), CallPoint.Timing.NOW);
     steps.add(new RoundStep.Sleep(stallNanos() - catchUpNanos));
     steps.add(heal);
@@ -159,11 +135,5 @@ final class OutageRound {
         .forEach(steps::add);
     steps.add(new RoundStep.AwaitArmedFault());
     return restart;
-  }
-
-  /** Adds a fault of a matching type on the node, and returns the step that heals it. */
-  private RoundStep isolate(String node, Predicate<FaultType> filter) {
-    return steps.inject(
-        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.onNodes(type, List.of(node)));
   }
 }

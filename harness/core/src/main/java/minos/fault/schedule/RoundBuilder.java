@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
@@ -25,6 +27,7 @@ final class RoundBuilder {
   /** The time to set up an armed fault, which awaits its system call as the schedule goes on. */
   private static final long ARMING_NANOS = 10_000_000;
 
+  private final DenseFaults faults;
   private final DenseTargets targets;
   private final int faultsBefore;
   private final List<RoundStep> steps = new ArrayList<>();
@@ -34,7 +37,8 @@ final class RoundBuilder {
   /**
    * @param faultsBefore number of faults in earlier rounds
    */
-  RoundBuilder(DenseTargets targets, int faultsBefore, Seed seed) {
+  RoundBuilder(DenseFaults faults, DenseTargets targets, int faultsBefore, Seed seed) {
+    this.faults = faults;
     this.targets = targets;
     this.faultsBefore = faultsBefore;
     this.seed = seed;
@@ -51,6 +55,32 @@ final class RoundBuilder {
 
   void addAll(List<RoundStep> more) {
     steps.addAll(more);
+  }
+
+  /** Whether a matching type is selected for the main role. */
+  boolean has(Predicate<FaultType> filter) {
+    return faults.hasTypeMatching(filter.and(targets::isSelectedForMainRole));
+  }
+
+  boolean hasUntested(Predicate<FaultType> filter) {
+    return faults.hasUntested(filter.and(targets::isSelectedForMainRole));
+  }
+
+  FaultType draw(Predicate<FaultType> filter) {
+    return faults.draw(filter.and(targets::isSelectedForMainRole)).orElseThrow();
+  }
+
+  RoundStep inject(Predicate<FaultType> filter, List<String> nodes) {
+    return inject(filter, (now, type) -> now.onNodes(type, nodes));
+  }
+
+  /** The nodes are chosen when the fault begins. */
+  RoundStep injectOn(Predicate<FaultType> filter, Function<DenseTargets, List<String>> nodes) {
+    return inject(filter, (now, type) -> now.onNodes(type, nodes.apply(now)));
+  }
+
+  RoundStep inject(Predicate<FaultType> filter, BiFunction<DenseTargets, FaultType, Fault> target) {
+    return inject(draw(filter), target);
   }
 
   /** Adds a fault, and returns the step that heals it. */

@@ -1,6 +1,6 @@
 package minos.fault.schedule;
 
-import static minos.fault.schedule.DenseRound.hasDenseUse;
+import static minos.fault.schedule.DenseFaults.hasDenseUse;
 
 import java.util.List;
 import java.util.Set;

@@ -28,9 +28,7 @@ enum RoundKind {
   FORMER_LEADER(it -> it.formerLeader.isPossible(), it -> it.formerLeader.draw()),
   CATCH_UP(it -> it.catchUp.isPossible(), DenseRoundChooser::drawCatchUp),
   OUTAGE(it -> it.outage.isPossible(), it -> it.outage.draw()),
-  SYSTEM_CALLS(
-      it -> it.maintenance.hasSyscallFaults(),
-      it -> it.maintenance.drawSyscallFaults(it.succession)),
+  SYSTEM_CALLS(it -> it.maintenance.hasSyscallFaults(), it -> it.maintenance.drawSyscallFaults()),
   INTERRUPTED_ACTION(
       it -> it.maintenance.canInterruptCustomFault(),
       it -> it.maintenance.drawInterruptedCustomFault()),

@@ -1,5 +1,11 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.AT_CALL;
+import static minos.fault.schedule.DenseFaults.ISOLATION;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.DenseFaults.PARTITION;
+import static minos.fault.schedule.DenseFaults.PAUSE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +14,6 @@ import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BugClass;
 import minos.fault.BuiltInFaultType;
-import minos.fault.DenseUse;
-import minos.fault.Fault;
-import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 import minos.fault.schedule.SuccessionPlan.ExtraFault;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * voter     =============------*==========
  * </pre>
  */
-final class SuccessionRound {
+record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
 
   /**
    * How long a node of a slow store (one with long failovers) gets to retry a failed disk write. A
@@ -58,41 +61,12 @@ final class SuccessionRound {
    */
   private static final int PREFER_PARTITION_PERCENT = 70;
 
-  private final DenseFaults faults;
-  private final DenseTargets targets;
-  private final RoundBuilder steps;
-  private final MaintenanceRound maintenance;
-  private final OutageRound outage;
-  private final List<String> followers;
-  private final Predicate<FaultType> isolatesNodes;
-  private final Predicate<FaultType> causesLag;
-  private final Predicate<FaultType> isKill;
-  private final Predicate<FaultType> isSyscallFault;
-  private final Predicate<FaultType> damagesData;
-
-  SuccessionRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
-    this.targets = targets;
-    this.steps = steps;
-    this.maintenance = new MaintenanceRound(faults, targets, steps);
-    this.outage = new OutageRound(faults, targets, steps);
-    this.followers = targets.followers();
-    this.isolatesNodes =
-        DenseRound.hasDenseUse(DenseUse.CUTS_OFF_NODES).and(targets::isSelectedForMainRole);
-    // A paused node does not lag: missed messages wait in its sockets.
-    this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
-    this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    Predicate<FaultType> isWipe = type -> type == BuiltInFaultType.WIPE_RESTART;
-    Predicate<FaultType> damagesSnapshot =
-        type -> hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type);
-    this.damagesData = isWipe.or(damagesSnapshot).and(targets::isSelectedForMainRole);
-    this.isSyscallFault =
-        DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::isSelectedForMainRole);
-  }
+  /** A paused node does not lag: missed messages wait in its sockets. */
+  private static final Predicate<FaultType> LAG = ISOLATION.and(PAUSE.negate());
 
   /** Whether some fault can make a follower lag, while a majority remains without it. */
   boolean isPossible() {
-    return faults.hasTypeMatching(causesLag) && followers.size() > 1;
+    return steps.has(LAG) && targets.followers().size() > 1;
   }
 
   /**
@@ -118,8 +92,9 @@ final class SuccessionRound {
         successor(),
         plan.extraFaults().get(RejoinPoint.CATCH_UP),
         /* hasMajorityWithoutNode= */ !plan.votersLeaveFirst());
-    if (plan.crashesInRecovery()) {
-      crashInRecovery();
+    if (plan.crashesInRecovery() && steps.has(OutageRound.CRASH_AT_CALL)) {
+      FaultType crash = steps.draw(OutageRound.CRASH_AT_CALL);
+      steps.add(steps.injectAtSyscall(crash, successor(), CallPoint.Timing.AFTER_RESTART));
     }
     if (!plan.votersLeaveFirst()) {
       steps.runLoadForAtMostElectionTimes(1);
@@ -140,15 +115,16 @@ final class SuccessionRound {
   private void replaceLeader(List<RoundStep> voterHeals, Map<RejoinPoint, ExtraFault> extraFaults) {
     // The leader leaves with enough up-to-date followers that the successor needs every voter.
     List<String> leaving =
-        new ArrayList<>(followers.subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
+        new ArrayList<>(
+            targets.followers().subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
     leaving.add(targets.leader());
     // Sometimes wait for a snapshot: right after one, the log that decides the election may be
     // empty.
     if (hasSnapshots() && steps.nextSeed().flip()) {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
-    RoundStep leaderHeal = isolate(leaving, isolatesNodes);
-    if (faults.hasTypeMatching(damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
+    RoundStep leaderHeal = isolate(leaving, ISOLATION);
+    if (steps.has(this::damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
       electWithDamagedData(voterHeals);
       steps.add(leaderHeal);
       return;
@@ -174,10 +150,7 @@ final class SuccessionRound {
    * no further fault is injected until its file is restored.
    */
   private void electWithDamagedData(List<RoundStep> voterHeals) {
-    RoundStep restore =
-        steps.inject(
-            faults.draw(damagesData).orElseThrow(),
-            (chooser, type) -> Fault.onNodes(type, List.of(successor())));
+    RoundStep restore = steps.inject(this::damagesData, List.of(successor()));
     steps.addAll(voterHeals);
     steps.awaitElection();
     steps.runLoadForAtMostElectionTimes(1);
@@ -192,9 +165,9 @@ final class SuccessionRound {
       return;
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
-    if (maintenance.hasCustomFault() && steps.nextSeed().flip()) {
+    if (maintenance().hasCustomFault() && steps.nextSeed().flip()) {
       // A custom fault such as a compaction may force a snapshot.
-      maintenance.addCustomFault(targets.leader(), /* isInterrupted= */ false);
+      maintenance().addCustomFault(targets.leader(), /* isInterrupted= */ false);
     }
   }
 
@@ -209,7 +182,7 @@ final class SuccessionRound {
       String node,
       @Nullable ExtraFault extraFault,
       boolean hasMajorityWithoutNode) {
-    if (extraFault == ExtraFault.AT_SYSCALL && faults.hasTypeMatching(isSyscallFault)) {
+    if (extraFault == ExtraFault.AT_SYSCALL && steps.has(AT_CALL)) {
       RoundStep restart = rejoinWithSyscallFault(heals, node);
       boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
       while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
@@ -219,20 +192,19 @@ final class SuccessionRound {
       return;
     }
     steps.addAll(heals);
-    if (extraFault == ExtraFault.RESTART_MAJORITY && faults.hasTypeMatching(isKill)) {
+    if (extraFault == ExtraFault.RESTART_MAJORITY && steps.has(KILL)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      RoundStep restart =
-          steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes);
+      RoundStep restart = steps.inject(KILL, DenseTargets::onConnectedNodes);
       steps.add(restart);
-    } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
+    } else if (extraFault == ExtraFault.ACTION && maintenance().hasCustomFault()) {
       steps.sleepUpToMillis(500);
-      boolean isInterrupted = maintenance.canInterruptCustomFault() && steps.nextSeed().flip();
-      maintenance.addCustomFault(node, isInterrupted);
+      boolean isInterrupted = maintenance().canInterruptCustomFault() && steps.nextSeed().flip();
+      maintenance().addCustomFault(node, isInterrupted);
     } else if (extraFault != null) {
       steps.sleepUpToMillis(1_000);
       RoundStep heal =
           extraFault == ExtraFault.INTERRUPT_LEADER
-              ? steps.inject(faults.draw(causesLag).orElseThrow(), DenseTargets::leader)
+              ? steps.inject(LAG, DenseTargets::leader)
               : isolate(List.of(node));
       steps.sleepUpToMillis(500);
       steps.add(heal);
@@ -241,8 +213,8 @@ final class SuccessionRound {
 
   /** Returns the step that heals the system call fault. */
   private RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node) {
-    FaultType type = faults.draw(isSyscallFault).orElseThrow();
-    RoundStep restart = outage.rejoinWithSyscallFault(heals, node, type);
+    FaultType type = steps.draw(AT_CALL);
+    RoundStep restart = new OutageRound(targets, steps).rejoinWithSyscallFault(heals, node, type);
     if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().hasSlowFailover()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
@@ -250,28 +222,27 @@ final class SuccessionRound {
     return restart;
   }
 
-  private void crashInRecovery() {
-    faults
-        .draw(isSyscallFault.and(OutageRound::isCrashAtSyscall))
-        .ifPresent(type ->
-            steps.add(steps.injectAtSyscall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
-  }
-
   /** Adds a fault that cuts the nodes off, and returns the step that heals it. */
   private RoundStep isolate(List<String> nodes) {
-    return isolate(nodes, causesLag);
+    return isolate(nodes, LAG);
   }
 
   private RoundStep isolate(List<String> nodes, Predicate<FaultType> filter) {
-    Predicate<FaultType> isPartition = filter.and(FaultType::isNodePartition);
     boolean prefersPartition =
         targets.view().hasSlowFailover()
-            && faults.hasTypeMatching(isPartition)
-            && !faults.hasUntested(filter)
+            && steps.has(PARTITION)
+            && !steps.hasUntested(filter)
             && steps.percentChance(PREFER_PARTITION_PERCENT);
-    return steps.inject(
-        faults.draw(prefersPartition ? isPartition : filter).orElseThrow(),
-        (chooser, type) -> chooser.onNodes(type, nodes));
+    return steps.inject(prefersPartition ? PARTITION : filter, nodes);
+  }
+
+  private MaintenanceRound maintenance() {
+    return new MaintenanceRound(targets, steps);
+  }
+
+  private boolean damagesData(FaultType type) {
+    return type == BuiltInFaultType.WIPE_RESTART
+        || (hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type));
   }
 
   private boolean hasSnapshots() {
@@ -279,10 +250,10 @@ final class SuccessionRound {
   }
 
   private String successor() {
-    return followers.getFirst();
+    return targets.followers().getFirst();
   }
 
   private List<String> voters() {
-    return followers.subList(1, 1 + targets.minoritySize());
+    return targets.followers().subList(1, 1 + targets.minoritySize());
   }
 }

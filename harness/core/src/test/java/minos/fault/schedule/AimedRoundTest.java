@@ -24,9 +24,7 @@ class AimedRoundTest {
   private static Set<String> samples(
       String faults, int nodes, Function<AimedRound, List<RoundStep>> round) {
     return RoundSamples.describe(
-        faults,
-        nodes,
-        (types, targets, steps) -> round.apply(new AimedRound(types, targets, steps)));
+        faults, nodes, (targets, steps) -> round.apply(new AimedRound(targets, steps)));
   }
 
   @Test

@@ -52,8 +52,8 @@ class CatchUpRoundTest {
     return RoundSamples.describe(
         selected,
         nodes,
-        (faults, targets, steps) -> {
-          CatchUpRound round = new CatchUpRound(faults, targets, steps);
+        (targets, steps) -> {
+          CatchUpRound round = new CatchUpRound(targets, steps);
           return round.isPossible() ? round.draw(/* lagNanos= */ 0) : List.of();
         });
   }

@@ -38,7 +38,7 @@ class FormerLeaderRoundTest {
     StoreView view = viewWithLeader("n1");
     DenseTargets targets = new DenseTargets(view.roles(), List.of(), view, seed);
     DenseFaults faults = new DenseFaults(TYPES, List.of(), seed);
-    var round = new FormerLeaderRound(faults, targets, new RoundBuilder(targets, 0, seed));
+    var round = new FormerLeaderRound(targets, new RoundBuilder(faults, targets, 0, seed));
     StringJoiner actions = new StringJoiner(", ");
     for (RoundStep step : round.draw()) {
       if (step instanceof RoundStep.Await await && await.purpose() == RoundStep.Purpose.ELECTION) {

@@ -45,8 +45,6 @@ class OutageRoundTest {
 
   private static Set<String> drawnRounds(String selected, int nodes) {
     return RoundSamples.describe(
-        selected,
-        nodes,
-        (faults, targets, steps) -> new OutageRound(faults, targets, steps).draw());
+        selected, nodes, (targets, steps) -> new OutageRound(targets, steps).draw());
   }
 }

@@ -19,7 +19,7 @@ import minos.generate.Seed;
 final class RoundSamples {
 
   interface Round {
-    List<RoundStep> draw(DenseFaults faults, DenseTargets targets, RoundBuilder steps);
+    List<RoundStep> draw(DenseTargets targets, RoundBuilder steps);
   }
 
   private RoundSamples() {}
@@ -48,7 +48,7 @@ final class RoundSamples {
     DenseTargets targets = new DenseTargets(view.roles(), selected, view, seed);
     DenseFaults types =
         new DenseFaults(selected.stream().map(Fault::type).distinct().toList(), List.of(), seed);
-    return round.draw(types, targets, new RoundBuilder(targets, 0, seed));
+    return round.draw(targets, new RoundBuilder(types, targets, 0, seed));
   }
 
   private static String describeSteps(List<RoundStep> steps, StoreView view) {

@@ -197,6 +197,6 @@ class SuccessionRoundTest {
     DenseTargets targets = new DenseTargets(view.roles(), selected, view, seed);
     DenseFaults types =
         new DenseFaults(selected.stream().map(Fault::type).distinct().toList(), List.of(), seed);
-    return new SuccessionRound(types, targets, new RoundBuilder(targets, 0, seed)).draw(plan, 1);
+    return new SuccessionRound(targets, new RoundBuilder(types, targets, 0, seed)).draw(plan, 1);
   }
 }
