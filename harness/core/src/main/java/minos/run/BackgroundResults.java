@@ -39,6 +39,7 @@ public record BackgroundResults(
    * @param largestBytes size of the largest acknowledged value; 0 if all were integers
    * @param readBack how many keys were read from any node after healing
    * @param readBackAt the nodes that returned all keys
+   * @param cutShortAt the nodes that were too slow to be asked for all keys
    * @param contradiction in this order: the write or delete that a read should have seen, and the
    *     first wrong read
    */
@@ -49,8 +50,9 @@ public record BackgroundResults(
       long keys,
       long readBack,
       List<String> readBackAt,
+      List<String> cutShortAt,
       List<BallastOperation> contradiction) {
-    public static final Ballast NONE = new Ballast(0, 0, 0, 0, 0, List.of(), List.of());
+    public static final Ballast NONE = new Ballast(0, 0, 0, 0, 0, List.of(), List.of(), List.of());
   }
 
   /**

@@ -339,6 +339,7 @@ public final class BallastLoad implements AutoCloseable {
         ledger.keys().size(),
         readBack.map(BallastReadBack::readKeyCount).orElse(0),
         readBack.map(BallastReadBack::fullyReadNodes).orElse(List.of()),
+        readBack.map(BallastReadBack::cutShortNodes).orElse(List.of()),
         violations.isEmpty() ? List.of() : violations.getFirst().answers());
   }
 

@@ -69,6 +69,7 @@ final class BallastReadBack implements AutoCloseable {
     private final Map<Invocation, Long> startTimes = new HashMap<>();
     private long lastReadAtThisNodeNanos = elapsedNanos();
     private boolean hasEverAnswered;
+    private boolean isCutShort;
 
     NodeReads(String name, boolean hasEverAnswered) {
       this.name = name;
@@ -109,7 +110,8 @@ final class BallastReadBack implements AutoCloseable {
         unread.remove(request);
         lastReadAtThisNodeNanos = elapsedNanos();
         lastReadAtAnyNodeNanos = lastReadAtThisNodeNanos;
-        return hasReadEnough() ? ReadBackLoop.Decision.GIVE_UP : ReadBackLoop.Decision.CONTINUE;
+        isCutShort = hasReadEnough() && !unread.isEmpty();
+        return isCutShort ? ReadBackLoop.Decision.GIVE_UP : ReadBackLoop.Decision.CONTINUE;
       }
       // The read failed, or was stale in a store that may lag for a while.
       if (shouldRetry(/* wasStaleAnswer= */ isOk)) {
@@ -151,6 +153,10 @@ final class BallastReadBack implements AutoCloseable {
 
   List<String> fullyReadNodes() {
     return nodes.stream().filter(node -> node.unread.isEmpty()).map(node -> node.name).toList();
+  }
+
+  List<String> cutShortNodes() {
+    return nodes.stream().filter(node -> node.isCutShort).map(node -> node.name).toList();
   }
 
   private long elapsedNanos() {

@@ -31,6 +31,7 @@ import minos.untested.Subjects;
 record CoverageGaps(
     RunPlan.BackgroundPlan plan, RunResult result, int nodeCount, boolean isUserWorkload) {
   private static final String COMPACTIONS = "compactions and new log files";
+  private static final String BALLAST_AT_EACH_NODE = "all ballast at each node";
   private static final String CUSTOM_CHECKER_REMEDY = "check that with a 'checker' of your own";
   private static final String LOWER_THRESHOLD_REMEDY =
       "lower the store's threshold; Minos looks in its output and its 'files'";
@@ -58,6 +59,7 @@ record CoverageGaps(
     }
     if (background().ballast().changes() > 0) {
       subjects.addAll(List.of(Subjects.BALLAST, Subjects.LARGE_VALUES, Subjects.DELETED_KEYS));
+      subjects.add(BALLAST_AT_EACH_NODE);
     }
     if (background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0) {
       subjects.add(Subjects.SNAPSHOT_CATCH_UP);
@@ -137,6 +139,10 @@ record CoverageGaps(
       entries.add(
           objectGap(
               Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
+    }
+    if (!written.cutShortAt().isEmpty()) {
+      String reason = "reading it back took too long at " + String.join(", ", written.cutShortAt());
+      entries.add(objectGap(Importance.HIGH, BALLAST_AT_EACH_NODE, reason, "raise --recovery"));
     }
     boolean wasSizeReduced = limits.reductionReason().isPresent();
     if (wasSizeReduced || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {

@@ -158,6 +158,7 @@ class BallastRunTest {
 
     assertEquals(ballast.keys(), ballast.readBack());
     assertEquals(fullyReadNodes, ballast.readBackAt().size());
+    assertEquals(5 - fullyReadNodes, ballast.cutShortAt().size());
   }
 
   @Test

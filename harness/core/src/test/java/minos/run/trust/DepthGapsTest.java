@@ -44,9 +44,10 @@ class DepthGapsTest {
     Stream.of(Situation.values()).forEach(it -> run.situations.put(it, 1));
   }
 
-  private void writeBallast(int largestBytes, int readOfTen) {
+  private void writeBallast(int largestBytes, int readOfTen, String... cutShortAt) {
     run.ballast =
-        new BackgroundResults.Ballast(20, 1, largestBytes, 10, readOfTen, List.of(), List.of());
+        new BackgroundResults.Ballast(
+            20, 1, largestBytes, 10, readOfTen, List.of(), List.of(cutShortAt), List.of());
   }
 
   private CoverageGaps gaps() {
@@ -101,6 +102,14 @@ class DepthGapsTest {
 
     assertTrue(first().isRequired());
     assertEquals("3 of 10 were not read in the end", first().reason());
+  }
+
+  @Test
+  void name_the_nodes_that_were_too_slow_to_return_all_ballast() {
+    writeBallast(LARGE, 10, "n1", "n3");
+
+    assertGaps("all ballast at each node");
+    assertEquals("reading it back took too long at n1, n3", first().reason());
   }
 
   @Test
