@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import minos.check.aggregate.AggregateChecks;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
@@ -66,13 +66,17 @@ class ReferenceTest {
   void lists_every_class_of_causes() throws IOException {
     String page = Files.readString(DOCS.resolve("causes.md"));
 
-    assertEquals(
-        List.of(),
-        Stream.of(Cause.Kind.values())
-            .map(Cause::label)
-            .filter(it -> !page.contains("\n| `" + it + "` |"))
-            .toList(),
-        "add their rows to docs/reference/causes.md");
+    StringBuilder table = new StringBuilder("| look at |\n|---|---|---|\n");
+    for (Cause.Kind kind : Cause.Kind.values()) {
+      table.append(
+          "| `%s` | %s | %s |\n".formatted(Cause.label(kind), kind.definition(), kind.hint()));
+    }
+
+    assertTrue(page.contains("| look at |"));
+    assertUpToDate(
+        "causes.md",
+        page.replaceFirst(
+            "\\| look at \\|\n(\\|.*\n)*", Matcher.quoteReplacement(table.toString())));
   }
 
   @Test

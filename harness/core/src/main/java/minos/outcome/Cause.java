@@ -32,26 +32,81 @@ public record Cause(
 
   /** The classes of causes. Each is something that Minos has seen, not a diagnosis. */
   public enum Kind {
-    REFUSED_WRITE_APPLIED("a refused write took effect"),
-    APPLIED_TWICE("a value was stored twice"),
-    CAS_OVERTAKEN("a compare-and-set succeeded after another write"),
-    ACKED_UNREPLICATED("acknowledged before a majority had received it"),
-    ACKED_UNSYNCED("acknowledged before a majority had synced it"),
-    FORMER_LEADER_ANSWERED("a former leader answered"),
-    FOLLOWER_ANSWERED("a follower answered without it"),
-    SKIPPED("a node received later writes, but not this one"),
-    LEADER_LACKED_IT("a node without it became leader"),
-    DISCARDED_FROM_FILES("a node had it in a file, and lost it there"),
-    RESTARTED_WITHOUT_IT("a node restarted, and answered without it"),
-    NEW_LEADER_ANSWERED("a new leader answered without it"),
-    FORMER_LEADER_ACKED("a former leader acknowledged it"),
-    HOLDER_ANSWERED("a node that had received it answered without it"),
-    UNEXPLAINED("unexplained");
+    REFUSED_WRITE_APPLIED(
+        "a refused write took effect",
+        "an answer has the value of a write that had failed",
+        "error handling; 'fail' in the description"),
+    APPLIED_TWICE(
+        "a value was stored twice",
+        "an answer has a value twice, or a node wrote an old value again after a newer one",
+        "retries, replay"),
+    CAS_OVERTAKEN(
+        "a compare-and-set succeeded after another write",
+        "a compare-and-set succeeded, although another write was replicated after the value that it"
+            + " expected",
+        "where conditions are checked"),
+    ACKED_UNREPLICATED(
+        "acknowledged before a majority had received it",
+        "a client learnt of the write before a majority had received it",
+        "the commit rule"),
+    ACKED_UNSYNCED(
+        "acknowledged before a majority had synced it",
+        "a client learnt of the write before a majority had synced it, and an unsynced copy was"
+            + " lost",
+        "syncs"),
+    FORMER_LEADER_ANSWERED(
+        "a former leader answered",
+        "a replaced leader answered, while it still claimed to lead or was still cut off",
+        "reads, leases"),
+    FOLLOWER_ANSWERED(
+        "a follower answered without it", "a follower answered without the write", "reads"),
+    SKIPPED(
+        "a node received later writes, but not this one",
+        "a node received later writes from a holder of this one, but not this one",
+        "catch-up, snapshots"),
+    LEADER_LACKED_IT(
+        "a node without it became leader",
+        "a node became leader that the write had not reached, or that had lost it before a sync",
+        "votes, lost disks"),
+    DISCARDED_FROM_FILES(
+        "a node had it in a file, and lost it there",
+        "the node had the write in a file, and a power loss, a truncation or a removal took it",
+        "snapshots, truncation"),
+    RESTARTED_WITHOUT_IT(
+        "a node restarted, and answered without it",
+        "the node went down between the write and its answer",
+        "recovery"),
+    NEW_LEADER_ANSWERED(
+        "a new leader answered without it",
+        "a leader that was elected after the write answered without it",
+        "a leader's first reads, snapshots"),
+    FORMER_LEADER_ACKED(
+        "a former leader acknowledged it",
+        "a leader acknowledged the write after another node was elected",
+        "terms, the commit rule"),
+    HOLDER_ANSWERED(
+        "a node that had received it answered without it",
+        "a node that had received the write answered without it",
+        "reads, applying"),
+    UNEXPLAINED("unexplained", "none of the other classes", "minos trace");
 
     private final String title;
+    private final String definition;
+    private final String hint;
 
-    Kind(String title) {
+    Kind(String title, String definition, String hint) {
       this.title = title;
+      this.definition = definition;
+      this.hint = hint;
+    }
+
+    public String definition() {
+      return definition;
+    }
+
+    /** Where a store's developer might look first. */
+    public String hint() {
+      return hint;
     }
 
     public String title() {

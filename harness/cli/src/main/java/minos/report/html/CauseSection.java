@@ -71,6 +71,11 @@ final class CauseSection {
     markup.close().close().open("ul");
     cause.eventLines().forEach(line -> markup.textTag("li", line));
     markup.close();
+    Cause.Kind kind = cause.kind();
+    if (kind != Cause.Kind.UNEXPLAINED) {
+      Html.note(
+          markup, "Minos saw that %s. Look at: %s.".formatted(kind.definition(), kind.hint()));
+    }
     if (!cause.blindSpot().isEmpty()) {
       Html.note(markup, cause.blindSpot());
     }
