@@ -1,5 +1,6 @@
 package minos.host.net;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,11 +18,15 @@ import minos.host.Host;
 import minos.host.HostNode;
 import minos.host.ParallelTasks;
 import minos.local.CommandResult;
+import minos.time.Polling;
 
 /** A cluster's hosts, with helpers for network faults. */
 record ClusterHosts(List<HostNode> nodes) {
   /** A measured round trip must take at least this share of the delay, which has jitter. */
   private static final double DELAY_SHARE_MIN = 0.8;
+
+  /** A container counts as running for a moment after its process has ended. */
+  private static final Duration EXIT_NOTICE = Duration.ofSeconds(3);
 
   List<Host> hosts() {
     return nodes.stream().map(HostNode::host).toList();
@@ -35,6 +40,25 @@ record ClusterHosts(List<HostNode> nodes) {
             FaultNotInjected.class,
             node -> node.state().isGone() ? Optional.<Host>empty() : Optional.of(node.host()));
     return hostsIfLive.stream().flatMap(Optional::stream).toList();
+  }
+
+  /**
+   * Performs a step on the live hosts. A server may exit meanwhile, as after a failed write, and
+   * take its container along. The step is then repeated without that host.
+   */
+  <R> R onLiveHosts(ParallelTasks.Work<List<Host>, R, FaultNotInjected> step)
+      throws FaultNotInjected {
+    for (int exits = 0; ; exits++) {
+      List<Host> live = liveHosts();
+      try {
+        return step.apply(live);
+      } catch (FaultNotInjected e) {
+        if (exits == nodes.size()
+            || !Polling.until(EXIT_NOTICE, () -> !liveHosts().containsAll(live))) {
+          throw e;
+        }
+      }
+    }
   }
 
   /**

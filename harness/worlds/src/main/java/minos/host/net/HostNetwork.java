@@ -100,18 +100,21 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   @Override
   public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
     requireKnownNodes(grudge);
-    List<Host> liveHosts = cluster.liveHosts();
-    List<String> observations =
-        new ArrayList<>(isPartitioned ? collectFinalEvidence(liveHosts) : List.of());
+    List<String> observations = new ArrayList<>(isPartitioned ? collectFinalEvidence() : List.of());
     activeGrudge = grudge;
     isPartitioned = true;
-    observations.add(setRules(liveHosts));
-    observations.addAll(verifyLinks(liveHosts));
-    observations.addAll(describeDownNodes(liveHosts));
+    observations.addAll(cluster.onLiveHosts(this::cutLinks));
     if (grudge.manner() == Grudge.Manner.FLAP) {
       flapping = new FlappingPartition(this::setRulesActive);
     }
     return new Evidence(List.copyOf(observations));
+  }
+
+  private List<String> cutLinks(List<Host> liveHosts) throws FaultNotInjected {
+    List<String> observations = new ArrayList<>(List.of(setRules(liveHosts)));
+    observations.addAll(verifyLinks(liveHosts));
+    observations.addAll(describeDownNodes(liveHosts));
+    return observations;
   }
 
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
@@ -122,22 +125,25 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   @Override
   public synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> liveHosts = cluster.liveHosts();
-    List<String> observations =
-        new ArrayList<>(isPartitioned ? collectFinalEvidence(liveHosts) : List.of());
+    List<String> observations = new ArrayList<>(isPartitioned ? collectFinalEvidence() : List.of());
     activeGrudge = Grudge.NONE;
+    observations.addAll(cluster.onLiveHosts(this::openLinks));
+    isPartitioned = false;
+    return new Evidence(List.copyOf(observations));
+  }
+
+  private List<String> openLinks(List<Host> liveHosts) throws FaultNotInjected {
     setRules(liveHosts); // These rules only count packets, to prove that the links are open.
-    observations.addAll(verifyLinks(liveHosts));
+    List<String> observations = new ArrayList<>(verifyLinks(liveHosts));
     ParallelTasks.forEach(
         liveHosts,
         FaultNotInjected.class,
         node ->
             ClusterHosts.removeRules(
                 node, PartitionScripts.remove(), PartitionScripts::hasLeftovers));
-    isPartitioned = false;
     observations.add("all rules of Minos removed from " + names(liveHosts));
     observations.addAll(describeDownNodes(liveHosts));
-    return new Evidence(List.copyOf(observations));
+    return observations;
   }
 
   /** Injects a packet fault, such as delay or loss; {@link #calm} heals it. */
@@ -155,14 +161,16 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * Stops any flapping and returns the evidence of the active partition, before its rules and
    * counters are removed.
    */
-  private List<String> collectFinalEvidence(List<Host> liveHosts) throws FaultNotInjected {
+  private List<String> collectFinalEvidence() throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     if (flapping != null) {
       flapping.close();
       lines.addAll(flapping.evidenceLines());
       flapping = null;
     }
-    lines.addAll(PartitionVerifier.describeDrops(names(liveHosts), readCounters(liveHosts)));
+    lines.addAll(
+        cluster.onLiveHosts(
+            live -> PartitionVerifier.describeDrops(names(live), readCounters(live))));
     lines.addAll(restartNotes);
     restartNotes.clear();
     return lines;

@@ -36,7 +36,10 @@ final class HostPacketFaults {
 
   synchronized Evidence inject(Disturbance disturbance) throws FaultNotInjected {
     requireKnownNodes(disturbance);
-    List<Host> liveHosts = cluster.liveHosts();
+    return cluster.onLiveHosts(live -> injectAt(live, disturbance));
+  }
+
+  private Evidence injectAt(List<Host> liveHosts, Disturbance disturbance) throws FaultNotInjected {
     if (HostRelay.isNeededFor(disturbance.trouble(), hasNetem(liveHosts))) {
       List<String> lines = new ArrayList<>();
       lines.add(disturbance + ", made by a relay in each affected node");
@@ -67,7 +70,10 @@ final class HostPacketFaults {
   }
 
   synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> liveHosts = cluster.liveHosts();
+    return cluster.onLiveHosts(this::healAt);
+  }
+
+  private Evidence healAt(List<Host> liveHosts) throws FaultNotInjected {
     List<String> observations = new ArrayList<>(relay.heal(liveHosts));
     for (Host node : liveHosts) {
       observations.addAll(

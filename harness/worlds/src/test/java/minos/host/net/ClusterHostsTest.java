@@ -1,0 +1,69 @@
+package minos.host.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.Node.State;
+import minos.host.Host;
+import minos.host.HostNode;
+import minos.host.ServerProcess;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A step of a network fault that fails")
+class ClusterHostsTest {
+  private final Set<String> exited = ConcurrentHashMap.newKeySet();
+  private final List<List<String>> attempts = new ArrayList<>();
+  private final ClusterHosts cluster = new ClusterHosts(List.of(node("n1"), node("n2")));
+
+  @Test
+  void is_repeated_without_a_server_that_has_exited_meanwhile() throws FaultNotInjected {
+    cluster.onLiveHosts(live -> {
+      exited.add("n2");
+      return failAtSecondNode(live);
+    });
+
+    assertEquals(List.of(List.of("n1", "n2"), List.of("n1")), attempts);
+  }
+
+  @Test
+  @Tag("long")
+  void stays_a_failure_if_all_servers_run() {
+    assertThrows(FaultNotInjected.class, () -> cluster.onLiveHosts(this::failAtSecondNode));
+
+    assertEquals(1, attempts.size());
+  }
+
+  private String failAtSecondNode(List<Host> live) throws FaultNotInjected {
+    attempts.add(live.stream().map(Host::name).toList());
+    if (attempts.getLast().contains("n2")) {
+      throw new FaultNotInjected("n2: iptables failed");
+    }
+    return "proven";
+  }
+
+  private HostNode node(String name) {
+    return new HostNode(
+        fake(
+            Host.class,
+            (self, method, arguments) ->
+                method.getName().equals("equals")
+                    ? name.equals(((Host) arguments[0]).name())
+                    : name),
+        fake(
+            ServerProcess.class,
+            (self, method, arguments) -> exited.contains(name) ? State.GONE : State.RUNNING));
+  }
+
+  private static <T> T fake(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+}
