@@ -39,6 +39,7 @@ final class RealTimeCapacity {
   private final OptionalInt fixedLimit;
   private final DoubleSupplier cpuLoad;
   private final LongSupplier clock;
+  private final SaturationLimit saturation = new SaturationLimit(processors());
   private long lastSampleNanos;
   private boolean wasSteadyAtLastSample;
   private int samplesDuringStartup;
@@ -86,11 +87,13 @@ final class RealTimeCapacity {
       return false;
     }
     double load = cpuLoad.getAsDouble();
+    saturation.addSample(load, clock.getAsLong() - lastSampleNanos, running);
     trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
     boolean isSampleUsable = isSteady && wasSteadyAtLastSample && load >= 0;
-    boolean hasCapacity =
-        canShare && isSampleUsable && load < cpuLoadMax(running) && running < runsMax();
+    // Other work yields to servers that mostly sleep, so even a busy machine gets a second run.
+    boolean hasCpu = load < cpuLoadMax(running) || (running == 1 && processors() > 1);
+    boolean hasCapacity = canShare && isSampleUsable && hasCpu && running < runsMax();
     lastSampleNanos = clock.getAsLong();
     // A case admitted now will be starting during the next sample, which makes that unusable.
     wasSteadyAtLastSample = isSteady && !hasCapacity;
@@ -105,7 +108,7 @@ final class RealTimeCapacity {
   private boolean replacesEndedRun(String store, int running) {
     return hasStartedQuickly
         && room.store().equals(store)
-        && running < room.runs()
+        && running < Math.min(room.runs(), saturation.runs())
         && clock.getAsLong() - room.measuredNanos() < ROOM_LIFETIME_NANOS;
   }
 
@@ -122,7 +125,7 @@ final class RealTimeCapacity {
   }
 
   private int runsMax() {
-    return (hasStartedQuickly ? RUNS_PER_PROCESSOR : 1) * processors();
+    return Math.min((hasStartedQuickly ? RUNS_PER_PROCESSOR : 1) * processors(), saturation.runs());
   }
 
   private static int processors() {

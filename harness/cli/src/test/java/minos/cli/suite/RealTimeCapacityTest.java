@@ -62,11 +62,23 @@ class RealTimeCapacityTest {
   }
 
   @Test
-  void stays_at_one_on_a_busy_machine_and_for_fixed_ports() {
+  void stays_at_two_on_a_busy_machine_and_at_one_for_fixed_ports() {
     assertEquals(List.of(false, false, false), answers(3, false));
-    busy = 0.9;
-    assertEquals(List.of(false, false, false), answers(3, true));
+    busy = 1;
+    assertEquals(Runtime.getRuntime().availableProcessors() > 1, admitsOneMoreThan(1));
+    assertFalse(admitsOneMoreThan(2));
     assertTrue(capacity.tryAdmit("kv", 0, true, false));
+  }
+
+  @Test
+  void falls_after_saturated_minutes_and_rises_again_only_after_quiet_minutes() {
+    int most = 2 * Runtime.getRuntime().availableProcessors();
+    busy = 0.97;
+    answers(120, most, /* isSteady= */ true, /* canShare= */ true);
+    busy = 0.2;
+
+    assertFalse(admitsOneMoreThan(most * 3 / 4));
+    assertTrue(answers(120, most * 3 / 4, true, true).contains(true));
   }
 
   @ParameterizedTest
