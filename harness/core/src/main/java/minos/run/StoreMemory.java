@@ -34,6 +34,7 @@ public final class StoreMemory {
   private volatile boolean refusesMarks;
 
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
+  private final Set<FaultType> injectedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
   private final Map<OpeningSetup, OpeningCoverage> openings = new ConcurrentHashMap<>();
 
@@ -64,6 +65,15 @@ public final class StoreMemory {
 
   public Map<Situation, Integer> situations() {
     return Map.copyOf(situations);
+  }
+
+  /** Notes an effective fault of a run that is still going on, so no verdict may rest on it. */
+  public void addInjected(FaultType type) {
+    injectedTypes.add(type);
+  }
+
+  public boolean wasInjected(FaultType type) {
+    return injectedTypes.contains(type);
   }
 
   /** Remembers the faults of a finished run that were effective and observed. */

@@ -19,11 +19,11 @@ class SharedOpeningTest {
   @ParameterizedTest
   @CsvSource({
     "a slow store,               10, 11, false,  1, 10",
-    "a fast store,                2, 11, false, 20, 20",
+    "a fast store,                2, 11, false,  1, 10",
     "faults that the user chose, 10, 11, true,  20, 20",
     "too short a partition,      10,  9, false, 20, 20"
   })
-  void is_left_out_only_by_default_runs_of_a_slow_store(
+  void is_left_out_only_by_default_runs(
       String name,
       int failoverSeconds,
       int earlierSeconds,

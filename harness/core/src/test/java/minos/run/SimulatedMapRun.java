@@ -47,6 +47,7 @@ public final class SimulatedMapRun {
   Optional<OpScript> opScript = Optional.empty();
   boolean isDense;
   boolean isUserSelected = true;
+  StoreMemory memory = new StoreMemory();
   OpeningCoverage earlierOpening = OpeningCoverage.NONE;
   public long seed = 1;
   public double rate = 100;
@@ -95,7 +96,7 @@ public final class SimulatedMapRun {
             true,
             isUserSelected,
             List.of(),
-            new StoreMemory(),
+            memory,
             earlierOpening),
         length,
         limits,

@@ -91,7 +91,7 @@ final class FaultPacer {
     this.leaders = leaders;
     this.failoverNanos = cluster.takeover().toNanos();
 
-    this.skippedOpening = isStoreSlow() ? plan.faults().drawSkippedOpening() : OpeningCoverage.NONE;
+    this.skippedOpening = plan.faults().drawSkippedOpening();
     this.roles = cluster.roles();
     this.bounds = cluster.faultBounds();
     this.schedule = plan.faults().schedule();
@@ -141,9 +141,12 @@ final class FaultPacer {
 
   private StoreView view(long nanos) {
     List<FaultRecord> active = nemesis.records().stream().filter(fault -> !fault.healed()).toList();
-    untestedKinds.removeIf(kind ->
-        nemesis.records().stream()
-            .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
+    StoreMemory memory = plan.faults().storeMemory();
+    for (FaultRecord fault : nemesis.records()) {
+      if (untestedKinds.removeIf(kind -> kind.covers(fault.fault()) && countsAsTested(fault))) {
+        memory.addInjected(fault.fault().type());
+      }
+    }
     Set<FaultType> testedByOtherRuns = plan.faults().typesTestedByEarlierRuns();
     // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
     // every kind in every run.
@@ -151,13 +154,15 @@ final class FaultPacer {
       untestedKinds.removeIf(
           kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOtherRuns::contains));
     }
+    if (nanos >= plan.loadDuration().toNanos()) {
+      untestedKinds.removeIf(this::isLeftToParallelRun);
+    }
     boolean hasTestedDurability =
         nemesis.records().stream()
             .anyMatch(
                 fault -> observer.isPowerLossAfterRecentWrite(fault) && countsAsTested(fault));
     OpeningCoverage opening =
         hasTestedDurability ? skippedOpening.withPowerLossOfAllNodes() : skippedOpening;
-    StoreMemory memory = plan.faults().storeMemory();
     return new StoreView(
         roles,
         leaders.lastLeader(),
@@ -167,6 +172,17 @@ final class FaultPacer {
         new StoreView.TestCoverage(
             List.copyOf(untestedKinds), opening, memory.situations(), testedByOtherRuns),
         bounds);
+  }
+
+  /**
+   * The first runs of a suite would otherwise each go into overtime for the same optional faults.
+   */
+  private boolean isLeftToParallelRun(NamedFaults kind) {
+    return !plan.faults().isUserSelected()
+        && !kind.family().has(FamilyTrait.MUST_BE_TESTED)
+        && kind.faults().stream()
+            .map(Fault::type)
+            .anyMatch(plan.faults().storeMemory()::wasInjected);
   }
 
   private boolean isStoreSlow() {
