@@ -45,9 +45,11 @@ final class FaultScriptConflicts {
           : Optional.of("simultaneous partitions must all drop, all reject or all flap");
     }
     if (family == Family.PACKETS && active.fault().family() == family) {
-      return isSamePacketFault(active.fault(), next.fault())
+      return canMerge(active.fault(), next.fault())
           ? Optional.empty()
-          : Optional.of("simultaneous packet faults must have the same type and amount");
+          : Optional.of(
+              "simultaneous packet faults must have the same type and amount, or the same type and"
+                  + " nodes");
     }
     Set<String> sharedNodes = new TreeSet<>(FaultFootprint.knownTargetNodes(active.fault()));
     sharedNodes.retainAll(FaultFootprint.knownTargetNodes(next.fault()));
@@ -69,11 +71,13 @@ final class FaultScriptConflicts {
         : Optional.empty();
   }
 
-  private static boolean isSamePacketFault(Fault active, Fault next) {
+  /** A host has one amount for all its links. On the same nodes, the larger amount wins. */
+  private static boolean canMerge(Fault active, Fault next) {
     return active.type().equals(next.type())
         && active instanceof Fault.Resolved(Fault activeFault, FaultValue activeValue)
         && next instanceof Fault.Resolved(Fault nextFault, FaultValue nextValue)
-        && Set.copyOf(activeValue.amounts().values())
-            .equals(Set.copyOf(nextValue.amounts().values()));
+        && (activeValue.nodes().equals(nextValue.nodes())
+            || Set.copyOf(activeValue.amounts().values())
+                .equals(Set.copyOf(nextValue.amounts().values())));
   }
 }

@@ -107,7 +107,7 @@ class FaultScriptTest {
         "partition-n1 | partition-reject-n2 | simultaneous partitions must all drop, all reject or"
             + " all flap",
         "packets-loss-n1 | packets-delay-n2 | simultaneous packet faults must have the same type"
-            + " and amount"
+            + " and amount, or the same type and nodes"
       })
   void says_which_faults_cannot_overlap(String first, String second, @Nullable String why) {
     Fault one = Fault.byLabel(first).orElseThrow();
@@ -140,6 +140,16 @@ class FaultScriptTest {
         new FaultScript("s", List.of(entry(one, 1, 5), entry(more, 2, 6)))
             .findConflict()
             .isPresent());
+  }
+
+  @Test
+  void may_raise_the_delay_of_a_node() {
+    Fault small = chosen("packets-delay-one", Map.of("n1", 200L));
+    Fault large = chosen("packets-delay-one", Map.of("n1", 400L));
+
+    assertEquals(
+        Optional.empty(),
+        new FaultScript("s", List.of(entry(small, 1, 5), entry(large, 2, 5))).findConflict());
   }
 
   private static FaultScript.Entry entry(Fault fault, long begin, long end) {
