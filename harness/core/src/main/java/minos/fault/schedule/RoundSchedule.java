@@ -114,10 +114,13 @@ record RoundSchedule(
             ? waits.startNanos()
             : position.lastActionNanos();
     boolean needsNewlyInvokedWrite = isWrite && await.purpose() != RoundStep.Purpose.TRIGGER;
+    // In virtual time, the election that has triggered an action has the same instant as the
+    // action.
+    long earliestNanos = await.event() == StoreEvent.Kind.LEADER ? sinceNanos + 1 : sinceNanos;
     boolean occurred =
         needsNewlyInvokedWrite
             ? view.hasSuccessfulWriteSince(sinceNanos)
-            : view.hasSeen(await.event(), sinceNanos);
+            : view.hasSeen(await.event(), earliestNanos);
     long deadline = waits.deadline(await);
     if (!occurred && nanos < deadline) {
       return new Next.WaitForEvent(await.event(), deadline, this);

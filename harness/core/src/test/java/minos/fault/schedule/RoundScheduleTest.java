@@ -15,7 +15,7 @@ import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A fault that follows an armed fault")
+@DisplayName("A fault that waits for an armed fault or an election")
 class RoundScheduleTest {
   private static final long ARMED_NANOS = 100;
   private static final long NOW_NANOS = 130;
@@ -30,13 +30,27 @@ class RoundScheduleTest {
     assertEquals(Optional.empty(), triggerAfterCallAt(ARMED_NANOS - 1));
   }
 
+  @Test
+  void does_not_take_the_election_before_the_last_fault_for_the_next_one() {
+    RoundStep wait = new RoundStep.Await(Kind.LEADER, RoundStep.Purpose.ELECTION);
+
+    assertInstanceOf(Next.WaitForEvent.class, nextAfter(wait, Kind.LEADER, ARMED_NANOS));
+    assertInstanceOf(Next.Begin.class, nextAfter(wait, Kind.LEADER, ARMED_NANOS + 1));
+  }
+
   private static Optional<FaultTrigger> triggerAfterCallAt(long callNanos) {
+    Next next = nextAfter(new RoundStep.AwaitArmedFault(), Kind.ARMED_CALL, callNanos);
+    Next.Begin second = assertInstanceOf(Next.Begin.class, next);
+    return assertInstanceOf(FaultAction.Inject.class, second.action()).trigger();
+  }
+
+  private static Next nextAfter(RoundStep wait, Kind event, long eventNanos) {
     Roles roles = Roles.singleRole(List.of("n1"));
     StoreView view =
         new StoreView(
             roles,
             Optional.empty(),
-            Map.of(Kind.ARMED_CALL, new StoreView.SeenEvent("", callNanos, callNanos)),
+            Map.of(event, new StoreView.SeenEvent("", eventNanos, eventNanos)),
             List.of(),
             1,
             StoreView.TestCoverage.EMPTY);
@@ -46,11 +60,9 @@ class RoundScheduleTest {
         RoundSchedule.of(
             new DenseRounds(List.of(fault), roles, new Seed(1), PastRounds.NONE),
             ElectionTime.of(Optional.empty()),
-            List.of(inject, new RoundStep.AwaitArmedFault(), inject));
+            List.of(inject, wait, inject));
 
     Next.Begin first = assertInstanceOf(Next.Begin.class, schedule.next(ARMED_NANOS));
-    Next.Begin second =
-        assertInstanceOf(Next.Begin.class, first.remaining().withView(view).next(NOW_NANOS));
-    return assertInstanceOf(FaultAction.Inject.class, second.action()).trigger();
+    return first.remaining().withView(view).next(NOW_NANOS);
   }
 }
