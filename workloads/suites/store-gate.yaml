@@ -12,5 +12,6 @@ matrix:
   - seed: 1..7
   - nodes: 5
     seed: 11..13
-  - workload: [cas-register, key-value, set, counter, queue, lock, list-append, revisions, conditional-write]
+  # Those that differ most from registers come early.
+  - workload: [cas-register, queue, list-append, counter, lock, key-value, set, revisions, conditional-write]
     seed: 21

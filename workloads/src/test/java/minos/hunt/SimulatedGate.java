@@ -128,12 +128,8 @@ final class SimulatedGate {
               plan(run, cluster),
               cluster,
               time,
-              op -> hasCaught |= monitor.accept(op).isPresent(),
-              status -> {
-                if (hasCaught || Objects.requireNonNull(current.get()).hasBallastViolation()) {
-                  throw new RunAbortedException();
-                }
-              });
+              op -> abortIf(monitor.accept(op).isPresent()),
+              status -> abortIf(Objects.requireNonNull(current.get()).hasBallastViolation()));
       current.set(runner);
       List<FaultRecord> faults = runner.run().faults();
       hasCaught |= runner.hasBallastViolation();
@@ -143,6 +139,12 @@ final class SimulatedGate {
       hasCaught = true;
     }
     nanos += time.nanos();
+  }
+
+  private static void abortIf(boolean isContradicted) {
+    if (isContradicted) {
+      throw new RunAbortedException();
+    }
   }
 
   private RunPlan plan(RunnableTest run, Cluster cluster) {

@@ -118,7 +118,7 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
     RoundStep restore = steps.inject(AimedRound::damagesLog, DenseTargets::onConnectedNodes);
     steps.add(laggardHeal);
     // A correct node refuses to start, so this is no sample of an election.
-    steps.add(new RoundStep.WaitElectionTimes(/* electionTimes= */ 2, /* minFaultAgeNanos= */ 0));
+    steps.waitElectionTimes(2);
     steps.add(holderHeal);
     steps.add(restore);
     return steps.finish();

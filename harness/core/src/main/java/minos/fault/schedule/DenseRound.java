@@ -19,7 +19,6 @@ import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
-import minos.generate.Seed;
 
 /**
  * Draws the steps of one round of {@code --fault-schedule dense}, usually a few random moves. A
@@ -34,11 +33,16 @@ import minos.generate.Seed;
  */
 final class DenseRound {
   private static final int MOVES_MIN = 2;
+  private static final int MOVES_MAX = 6;
   private static final long POWER_LOSS_DELAY_NANOS = 500_000_000;
 
-  private static final int NON_PACKET_BACKGROUND_PERCENT = 12;
+  private static final int PACKET_BACKGROUND_PERCENT = 60;
+  private static final int OTHER_BACKGROUND_PERCENT = 12;
+  private static final int LEADER_PERCENT = 70;
+  private static final int PARTITION_PERCENT = 80;
+  private static final int PAUSE_AND_ISOLATE_PERCENT = 8;
+  private static final int RESTART_PERCENT = 25;
   private static final int SKIP_WRITE_WAIT_PERCENT = 12;
-
   private static final int RESTART_CONNECTED_PERCENT = 65;
   private static final int OTHER_ROLE_PERCENT = 35;
 
@@ -73,7 +77,6 @@ final class DenseRound {
           .distinct()
           .toList();
 
-  private final DenseStyle style;
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final StoreView view;
@@ -87,12 +90,11 @@ final class DenseRound {
   /** The steps that heal the faults that last until the round ends. */
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
-  DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
+  DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
     this.targets = targets;
     this.view = targets.view();
     this.steps = steps;
-    this.style = DenseStyle.draw(seed.child("style"));
   }
 
   boolean hasSingleFault() {
@@ -144,11 +146,11 @@ final class DenseRound {
     BACKGROUND_FAMILIES.forEach(family ->
         maybeAddBackgroundFault(
             family,
-            family == Family.PACKETS ? style.packetPercent() : NON_PACKET_BACKGROUND_PERCENT));
+            family == Family.PACKETS ? PACKET_BACKGROUND_PERCENT : OTHER_BACKGROUND_PERCENT));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
+    int moves = MOVES_MIN + steps.nextSeed().below(MOVES_MAX - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (canPauseAndIsolate() && steps.percentChance(style.pauseIsolatePercent())) {
+      if (canPauseAndIsolate() && steps.percentChance(PAUSE_AND_ISOLATE_PERCENT)) {
         pauseAndIsolateLeader();
       } else {
         boolean canContinue = addMove(drawTarget());
@@ -165,7 +167,7 @@ final class DenseRound {
         && steps.percentChance(Math.max(OTHER_ROLE_PERCENT, targets.otherRolesPercent()))) {
       return MoveTarget.OTHER_ROLE;
     }
-    return steps.percentChance(style.leaderPercent())
+    return steps.percentChance(LEADER_PERCENT)
         ? MoveTarget.LEADER
         : steps.nextSeed().pick(WEIGHTED_OTHER_TARGETS);
   }
@@ -197,13 +199,16 @@ final class DenseRound {
     // If no fault can isolate nodes, file damage takes its place.
     boolean damagesFile =
         faults.hasTypeMatching(hasDenseUse(DenseUse.DAMAGE))
-            && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
+            && (!canIsolate()
+                || (losesLeader
+                    && followsEarlierMove
+                    && faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))));
     if (damagesFile) {
       roundHeals.addFirst(
           steps.inject(
               faults.draw(hasDenseUse(DenseUse.DAMAGE)).orElseThrow(),
               DenseTargets::onConnectedNodes));
-    } else if (target == MoveTarget.NOBODY || steps.percentChance(style.restartPercent())) {
+    } else if (target == MoveTarget.NOBODY || steps.percentChance(RESTART_PERCENT)) {
       restart(
           steps.percentChance(RESTART_CONNECTED_PERCENT)
               ? DenseTargets::onConnectedNodes
@@ -217,11 +222,6 @@ final class DenseRound {
       awaitNextMove(losesLeader);
     }
     return !damagesFile;
-  }
-
-  private boolean drawWhetherToDamage() {
-    return faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
-        || steps.percentChance(style.restartPercent() / 2);
   }
 
   private boolean canPauseAndIsolate() {
@@ -263,7 +263,7 @@ final class DenseRound {
                 })));
     if (target == MoveTarget.OTHER_ROLE) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.waitUpToElectionTimes(2); // no event shows when that role notices the fault
+      steps.waitElectionTimes(1); // no event shows when that role notices the fault
     }
     return type.isPresent() && (target == MoveTarget.LEADER || target == MoveTarget.DEAF_LEADER);
   }
@@ -271,7 +271,7 @@ final class DenseRound {
   private Optional<FaultType> drawIsolationType() {
     boolean hasUntestedNonPartition =
         faults.hasUntested(ISOLATION.and(type -> !type.isNodePartition()));
-    boolean isPartition = !hasUntestedNonPartition && steps.percentChance(style.partitionPercent());
+    boolean isPartition = !hasUntestedNonPartition && steps.percentChance(PARTITION_PERCENT);
     return faults
         .draw(ISOLATION.and(type -> type.isNodePartition() == isPartition))
         .or(() -> faults.draw(ISOLATION));
@@ -287,31 +287,17 @@ final class DenseRound {
   }
 
   private void awaitNextMove(boolean losesLeader) {
-    if (losesLeader
-        && view.events().containsKey(Kind.VOTE)
-        && steps.percentChance(style.restartPercent() / 2)) {
-      restartNodeAfter(Kind.VOTE);
-    }
     if (losesLeader) {
       steps.awaitElection();
     }
-    if (view.events().containsKey(Kind.LOG_LINE) && steps.percentChance(style.restartPercent())) {
-      restartNodeAfter(Kind.LOG_LINE);
+    if (view.events().containsKey(Kind.LOG_LINE) && steps.percentChance(RESTART_PERCENT)) {
+      steps.await(Kind.LOG_LINE, Purpose.TRIGGER);
+      restart((now, type) -> now.onNodeOfLatestEvent(Kind.LOG_LINE, type));
     }
     // Without this wait, the next move directly follows the election or heal.
-    boolean awaitsWrite =
-        losesLeader ? steps.nextSeed().flip() : !steps.percentChance(SKIP_WRITE_WAIT_PERCENT);
-    if (awaitsWrite) {
+    if (losesLeader ? steps.nextSeed().flip() : !steps.percentChance(SKIP_WRITE_WAIT_PERCENT)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
-    if (steps.percentChance(style.quietPercent())) {
-      steps.runLoadForAtMostElectionTimes(losesLeader ? 1 : 3);
-    }
-  }
-
-  private void restartNodeAfter(Kind event) {
-    steps.await(event, Purpose.TRIGGER);
-    restart((chooser, type) -> chooser.onNodeOfLatestEvent(event, type));
   }
 
   private List<RoundStep> finish() {

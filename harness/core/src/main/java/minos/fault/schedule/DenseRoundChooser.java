@@ -15,6 +15,7 @@ final class DenseRoundChooser {
 
   final DenseRound moves;
   final AimedRound aimed;
+  final TwoLeadersRound twoLeaders;
   final MaintenanceRound maintenance;
   final SuccessionRound succession;
   final OutageRound outage;
@@ -42,8 +43,9 @@ final class DenseRoundChooser {
     this.past = past;
     this.faults = new DenseFaults(now.allowedTypes(), now.preferredTypes(), seed.child("types"));
     this.steps = new RoundBuilder(faults, targets, past.faultCount(), seed);
-    this.moves = new DenseRound(faults, targets, steps, seed);
+    this.moves = new DenseRound(faults, targets, steps);
     this.aimed = new AimedRound(targets, steps);
+    this.twoLeaders = new TwoLeadersRound(targets, steps);
     this.maintenance = new MaintenanceRound(targets, steps);
     this.succession = new SuccessionRound(targets, steps);
     this.outage = new OutageRound(targets, steps);

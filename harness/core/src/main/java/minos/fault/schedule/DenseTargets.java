@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +12,7 @@ import minos.cluster.Grudge;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
+import minos.cluster.Trouble;
 import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
@@ -34,6 +34,9 @@ import minos.generate.Seed;
  */
 record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, Seed seed) {
   private static final long DELAY_MAX_NANOS = 100_000_000;
+
+  /** The packets that prove a partition must still arrive in time. */
+  private static final long LEADER_DELAY_MAX_NANOS = 2_000_000_000;
 
   DenseTargets withView(StoreView newView, Seed newSeed) {
     return new DenseTargets(roles, selectedFaults, newView, newSeed);
@@ -149,6 +152,22 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
         type, NamedPartitionShape.ONE_WAY, new Grudge(Map.of(leader(), Set.copyOf(followers()))));
   }
 
+  Fault cutLeaderOutbound(FaultType type) {
+    Map<String, Set<String>> drops =
+        followers().stream().collect(Collectors.toMap(node -> node, node -> Set.of(leader())));
+    return partition(type, NamedPartitionShape.ONE_WAY, new Grudge(drops));
+  }
+
+  /** Cuts the followers into two halves, which both reach the leader. */
+  Fault splitFollowers(FaultType type) {
+    List<String> all = followers();
+    int half = all.size() / 2;
+    return partition(
+        type,
+        NamedPartitionShape.BRIDGE,
+        PartitionShape.separateGroups(all.subList(0, half), all.subList(half, all.size())));
+  }
+
   /** Whether the type is selected for the main role. */
   boolean isSelectedForMainRole(FaultType type) {
     return !roles.areNamed() || drawMatching(type, this::namesMainRole).isPresent();
@@ -204,14 +223,24 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   /** Delays all packets, so that messages are often in flight, but elections still succeed. */
   Fault delayPackets(FaultType type, long electionNanos) {
     long maxNanos = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
-    long drawnMillis = seed.between(maxNanos / 4, maxNanos) / 1_000_000;
-    long millis = Math.max(1, view.bounds().limit(type.packetFault().orElseThrow(), drawnMillis));
-    Map<String, Long> delays =
-        roles.nodes(NodeRole::isFaultTarget).stream()
-            .collect(Collectors.toMap(Function.identity(), node -> millis));
-    return new Fault.Resolved(
+    return delay(
         new Fault.OnNodes(type, AutomaticTargetNodes.ALL),
-        new FaultValue.PacketFaultAmounts(delays));
+        roles.nodes(NodeRole::isFaultTarget),
+        seed.between(maxNanos / 4, maxNanos));
+  }
+
+  Fault delayLeader(FaultType type, long nanos) {
+    return delay(
+        Fault.onNodes(type, List.of(leader())),
+        List.of(leader()),
+        Math.min(nanos, LEADER_DELAY_MAX_NANOS));
+  }
+
+  private Fault delay(Fault fault, List<String> nodes, long nanos) {
+    long millis = Math.max(1, view.bounds().limit(Trouble.DELAY, nanos / 1_000_000));
+    Map<String, Long> delays =
+        nodes.stream().collect(Collectors.toMap(node -> node, node -> millis));
+    return new Fault.Resolved(fault, new FaultValue.PacketFaultAmounts(delays));
   }
 
   /** Cuts the side off from all other nodes. The shape only names the fault. */

@@ -166,10 +166,8 @@ final class RoundBuilder {
     await(targets.view().leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
   }
 
-  void waitUpToElectionTimes(double electionTimesMax) {
-    steps.add(
-        new RoundStep.WaitElectionTimes(
-            nextSeed().uniform() * electionTimesMax, /* minFaultAgeNanos= */ 0));
+  void waitElectionTimes(double electionTimes) {
+    steps.add(new RoundStep.WaitElectionTimes(electionTimes, /* minFaultAgeNanos= */ 0));
   }
 
   void runLoadForAtMostElectionTimes(double electionTimesMax) {

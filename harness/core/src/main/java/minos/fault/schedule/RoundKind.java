@@ -1,5 +1,9 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.DELAY;
+import static minos.fault.schedule.DenseFaults.KILL;
+import static minos.fault.schedule.TwoLeadersRound.REMOVAL;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +46,13 @@ enum RoundKind {
       it -> it.aimed.canStrikeHolder(BuiltInFaultType.ERROR_AT_CALL::equals),
       it -> it.aimed.failWrite()),
   DAMAGE_HOLDER(it -> it.aimed.canDamageHolder(), it -> it.aimed.damageHolder()),
-  LOCAL_READER(it -> it.aimed.canPartition(), it -> it.aimed.cutOffLocalReader());
+  LOCAL_READER(it -> it.aimed.canPartition(), it -> it.aimed.cutOffLocalReader()),
+  LATE_APPENDS(it -> it.twoLeaders.canUse(DELAY), it -> it.twoLeaders.lateAppends()),
+  LATE_REPLIES(it -> it.twoLeaders.canUse(DELAY), it -> it.twoLeaders.lateReplies()),
+  RIVAL_CANDIDATES(
+      it -> it.twoLeaders.canUse(DELAY) && it.twoLeaders.canUse(KILL),
+      it -> it.twoLeaders.rivalCandidates()),
+  EVEN_SPLIT(it -> it.twoLeaders.canUse(REMOVAL), it -> it.twoLeaders.evenSplit());
 
   /** In place of a weight: the topmost such row whose condition holds is taken. */
   private static final int FIRST = Integer.MAX_VALUE;
@@ -62,12 +72,16 @@ enum RoundKind {
           new Row(SYSTEM_CALLS, RoundConditions::lacksOnlySyscallFaults, FIRST, FIRST),
           new Row(SYSTEM_CALLS, RoundConditions::lacksSyscallFaults, 20, FIRST),
           new Row(SOLO, RoundConditions::lacksSoloFault, 20, 6),
-          new Row(SOLO, always -> true, 6, 2),
-          new Row(RANDOM_MOVES, always -> true, 25, 12),
+          new Row(SOLO, always -> true, 2, 1),
+          new Row(RANDOM_MOVES, always -> true, 15, 6),
           // What the score needs.
           new Row(TAKE_AWAY_COPIES, RoundConditions::hasSeenUnsyncedWrite, 60, 30),
           new Row(DAMAGE_HOLDER, always -> true, 20, 12),
-          new Row(LOCAL_READER, RoundConditions::hasSeenLocalRead, 20, 12),
+          new Row(LOCAL_READER, RoundConditions::hasSeenLocalRead, 35, 15),
+          new Row(LATE_APPENDS, always -> true, 25, 15),
+          new Row(LATE_REPLIES, always -> true, 15, 6),
+          new Row(RIVAL_CANDIDATES, always -> true, 15, 0),
+          new Row(EVEN_SPLIT, it -> it.past().roundCount(EVEN_SPLIT) == 0, 20, 6),
           // What bugs in real servers need.
           new Row(SKIPPED_SYNC, RoundConditions::hasBallast, 40, 6),
           new Row(FAILED_WRITE, always -> true, 15, 6),

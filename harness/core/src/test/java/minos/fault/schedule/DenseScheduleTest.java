@@ -181,9 +181,15 @@ class DenseScheduleTest {
       Map<Long, Fault> active = new HashMap<>();
       long number = 0;
       for (FaultAction action :
-          actions(nodes == 2 ? "partition,kill" : FAULTS, nodes, 250 * MILLISECOND, seed)) {
+          actions(
+              nodes == 2 ? "partition,kill" : FAULTS + ",packets-hold",
+              nodes,
+              250 * MILLISECOND,
+              seed)) {
         switch (action) {
           case FaultAction.Inject inject -> active.put(++number, inject.fault());
+          case FaultAction.Heal heal when heal.faultNumber().isEmpty() ->
+              assertTrue(active.values().removeIf(fault -> fault.family() == heal.family()));
           case FaultAction.Heal heal ->
               assertEquals(
                   heal.family(),
@@ -198,7 +204,11 @@ class DenseScheduleTest {
                 <= 1,
             active::toString);
         assertTrue(
-            active.values().stream().filter(fault -> fault.family() == Fault.Family.PACKETS).count()
+            active.values().stream()
+                    .filter(fault -> fault.family() == Fault.Family.PACKETS)
+                    .map(Fault::type)
+                    .distinct()
+                    .count()
                 <= 1,
             active::toString);
         mostActive = Math.max(mostActive, active.size());
