@@ -141,6 +141,10 @@ public final class ServerClocks implements NodeClock {
       hasChangedRate = false;
     } else {
       writeOffset(millis);
+      // Another fault may just have restarted the server. If it stays silent, the proof says why.
+      boolean ignored =
+          Polling.until(
+              RESTART_TIMEOUT, () -> isResponsive() || node.state() != Node.State.RUNNING);
     }
   }
 

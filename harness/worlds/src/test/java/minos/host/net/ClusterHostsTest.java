@@ -3,17 +3,15 @@ package minos.host.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node.State;
+import minos.host.FakeHostNodes;
 import minos.host.Host;
 import minos.host.HostNode;
-import minos.host.ServerProcess;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,19 +49,6 @@ class ClusterHostsTest {
   }
 
   private HostNode node(String name) {
-    return new HostNode(
-        fake(
-            Host.class,
-            (self, method, arguments) ->
-                method.getName().equals("equals")
-                    ? name.equals(((Host) arguments[0]).name())
-                    : name),
-        fake(
-            ServerProcess.class,
-            (self, method, arguments) -> exited.contains(name) ? State.GONE : State.RUNNING));
-  }
-
-  private static <T> T fake(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    return FakeHostNodes.named(name, () -> exited.contains(name) ? State.GONE : State.RUNNING);
   }
 }
