@@ -630,7 +630,7 @@
       <!-- In place of the quick tests: changes the code that decides verdicts, and counts how often the tests of its packages notice. -->
       <id>mutants</id>
       <properties>
-        <mutants>minos.run.trust.*,minos.outcome.*,minos.recorded.*,minos.lineage.*,minos.suite.schedule.*,minos.suite.triage.*,minos.suite.finding.*</mutants>
+        <mutants>minos.run.trust.*,minos.outcome.*,minos.recorded.*,minos.lineage.*</mutants>
       </properties>
       <build>
         <plugins>

@@ -13,6 +13,11 @@
   <name>Minos harness</name>
   <description>The command line, suites, reports and the JUnit extension of Minos, with all modules below them.</description>
 
+  <properties>
+    <!-- For -Pmutants. The parent's list would also select the tests in the jars of other modules. -->
+    <mutants>minos.suite.schedule.*,minos.suite.triage.*,minos.suite.finding.*</mutants>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>minos</groupId>
