@@ -3,6 +3,7 @@ package minos.recorded;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -271,5 +272,13 @@ class RecordedHistoryTest {
     assertEquals(
         List.of(Validity.INVALID, Validity.VALID),
         result.verdict().parts().stream().map(Verdict::validity).toList());
+  }
+
+  @Test
+  void keeps_an_initial_zero_of_transactions_unless_its_format_reads_zero_as_nil() {
+    var choice = new CheckerChoice("0", NilReads.ABSENT, CheckerChoice.Algorithm.AUTO, 1);
+
+    assertEquals(0L, choice.txnInitialValue(SequentialHistory.of("txn [[:w 1 1]]")));
+    assertNull(choice.txnInitialValue(SequentialHistory.parse("w(1,1,0,0)\nr(1,1,1,1)\n")));
   }
 }

@@ -2,6 +2,7 @@ package minos.recorded.infer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.anomaly.Isolation;
@@ -42,6 +43,9 @@ class FittingModelsTest {
         "write [nil 3] -> [1 3]; read [nil nil] -> [1 3] | versioned-register",
         "put [0 \"a\"] -> \"OK\"; get -> [1 \"a\"] | versioned-key-value",
         "push 5; pop -> 5 | stack",
+        "read -> nil; acquire -> 5 | fenced-lock",
+        "acquire -> 5 | fenced-lock, mutex",
+        "write [1 3]; read -> [1 3] | register",
         "txn [[:r \"x\" nil] [:w \"y\" 1]] -> [[:r \"x\" 2] [:w \"y\" 1]] | multi-register",
         "write [[:w 1 1]]; read [[:r 1 nil] [:r 2 nil]] -> [[:r 1 1] [:r 2 nil]] | multi-register",
         "write 3; enqueue 3 | ''",
@@ -62,6 +66,7 @@ class FittingModelsTest {
       value = {
         "txn [[:append 1 1]]; txn [[:r 1 nil]] -> [[:r 1 [1]]] | true",
         "write [[:append 1 1]]; read [[:r 1 nil]] -> [[:r 1 [1]]] | true",
+        "txn []; txn [[:append 1 1]]; txn [[:r 1]] -> [[:r 1 [1]]] | true",
         "txn [[:w 1 1]]; txn [[:r 1 nil]] -> [[:r 1 1]] | false",
         "append 1; read -> [1] | false",
       })
@@ -69,6 +74,17 @@ class FittingModelsTest {
     assertEquals(
         transactions,
         ModelInference.isolation(SequentialHistory.of(operations), JepsenTest.NONE).isPresent());
+  }
+
+  @Test
+  void are_told_by_a_result_that_follows_many_failed_or_empty_reads() {
+    String operations = "failed read; read -> nil; ".repeat(600) + "append \"a\"; read -> [\"a\"]";
+
+    assertEquals(
+        List.of("list-append"),
+        ModelInference.fittingModels(SequentialHistory.of(operations)).stream()
+            .map(Model::name)
+            .toList());
   }
 
   @Test

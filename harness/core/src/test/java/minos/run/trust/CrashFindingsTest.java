@@ -19,11 +19,18 @@ class CrashFindingsTest {
 
   private static long fingerprints(String output, Duration apart) {
     String status = "exited with code 134";
+    Duration first = Duration.ofSeconds(10);
     List<ServerExit> exits =
         List.of(
-            new ServerExit("n1", "n1 exited", status, OptionalLong.of(0), output, CORE),
             new ServerExit(
-                "n2", "n2 exited", status, OptionalLong.of(apart.toNanos()), output, ""));
+                "n1", "n1 exited", status, OptionalLong.of(first.toNanos()), output, CORE),
+            new ServerExit(
+                "n2",
+                "n2 exited",
+                status,
+                OptionalLong.of(first.plus(apart).toNanos()),
+                output,
+                ""));
     return new CrashFindings(List.of())
         .findingsFor(exits).stream().map(it -> it.signature()).distinct().count();
   }

@@ -132,4 +132,19 @@ class UntestedFaultsTest {
             .notTestedBy(List.of())
             .anyMatch(it -> it.subject().equals("partitions") && it.isRequired()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"disk-flip-snapshot-one, false", "kill-one, true"})
+  void damage_of_any_file_in_an_earlier_run_counts_for_the_log(String tested, boolean isRequired) {
+    StoreMemory memory = new StoreMemory();
+    memory.addTested(
+        List.of(
+            ProvenFaults.healed(ProvenFaults.active(tested, new FaultValue.Nodes(List.of("n1"))))));
+
+    assertEquals(
+        isRequired,
+        untested(3, "available", memory)
+            .notTestedBy(List.of())
+            .anyMatch(it -> it.subject().startsWith("damaged logs") && it.isRequired()));
+  }
 }
