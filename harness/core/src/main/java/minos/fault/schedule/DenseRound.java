@@ -41,7 +41,7 @@ final class DenseRound {
   private static final int LEADER_PERCENT = 70;
   private static final int PARTITION_PERCENT = 80;
   private static final int PAUSE_AND_ISOLATE_PERCENT = 8;
-  private static final int RESTART_PERCENT = 25;
+  private static final int RESTART_PERCENT = 15;
   private static final int SKIP_WRITE_WAIT_PERCENT = 12;
   private static final int RESTART_CONNECTED_PERCENT = 65;
   private static final int OTHER_ROLE_PERCENT = 35;

@@ -71,7 +71,7 @@ record RoundSchedule(
                   position.lastActionNanos() + minFaultAgeNanos),
               nanos);
       case RoundStep.RunLoad(double loadUnits) ->
-          waitUntil(stepStart + (long) (loadUnits * waits.loadUnitNanos()), nanos);
+          waitUntil(stepStart + (long) (loadUnits * waits.runLoadUnitNanos()), nanos);
       case RoundStep.Sleep(long durationNanos) -> waitUntil(stepStart + durationNanos, nanos);
       case RoundStep.WaitUntil(long time) ->
           waitUntil(time + position.nanosSpentInActions(), nanos);

@@ -39,7 +39,7 @@ sealed interface RoundStep {
    */
   record WaitElectionTimes(double electionTimes, long minFaultAgeNanos) implements RoundStep {}
 
-  /** Lets the load run. Like {@link WaitElectionTimes}, but caps a measured election time. */
+  /** Lets the load run. Like {@link WaitElectionTimes}, but shortens a measured election time. */
   record RunLoad(double electionTimes) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}

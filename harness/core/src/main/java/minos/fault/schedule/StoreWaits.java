@@ -22,11 +22,13 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   private static final long SLOW_RECOVERY_NANOS = 200_000_000;
   private static final long LOAD_UNIT_NANOS_MAX = 400_000_000;
 
-  /**
-   * The time unit of {@link RoundStep.RunLoad}: the duration of one election. An estimated duration
-   * is capped; a fixed one is not.
-   */
-  long loadUnitNanos() {
+  /** The time unit of {@link RoundStep.RunLoad}. Clients need less time than an election. */
+  long runLoadUnitNanos() {
+    return electionTime.fixedNanos().orElse(Math.min(electionNanos() / 3, LOAD_UNIT_NANOS_MAX));
+  }
+
+  /** The duration of one election. An estimated duration is capped; a fixed one is not. */
+  private long loadUnitNanos() {
     return electionTime.fixedNanos().orElse(Math.min(electionNanos(), LOAD_UNIT_NANOS_MAX));
   }
 
