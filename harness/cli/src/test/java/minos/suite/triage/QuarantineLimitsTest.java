@@ -270,6 +270,8 @@ class QuarantineLimitsTest extends QuarantinedNights {
                         it.quarantine()))
                 .toList(),
             List.of());
+    accept(seen(CRASH));
+    assertFalse(matcher().quarantineOf(GAP).isPresent());
     accept(new Quarantine.OneFinding("1a2b3c4d", Optional.empty()));
 
     assertTrue(matcher().quarantineOf(GAP).isPresent());

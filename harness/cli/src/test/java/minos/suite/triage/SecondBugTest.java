@@ -79,11 +79,13 @@ class SecondBugTest extends QuarantinedNights {
   void does_not_count_if_its_finding_spreads_to_cases_that_used_to_pass() {
     accept(GAP);
     night(failed(GAP), inQueues(passed(20)));
+    var setups = only().span().failedSetups();
     CaseReport[] spread =
         Stream.of(often(GAP)).map(QuarantinedNights::inQueues).toArray(CaseReport[]::new);
 
     assertEquals(1, night(spread));
     assertEquals(1, night(spread));
+    assertEquals(setups, only().span().failedSetups());
     assertEquals(0, night(often(GAP)), "only the cases that always failed");
   }
 
