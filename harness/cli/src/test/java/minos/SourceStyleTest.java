@@ -44,7 +44,7 @@ class SourceStyleTest {
   /** Where the header of a method may begin: indented by two or four, with a parenthesis. */
   private static final Pattern HEADER_START =
       Pattern.compile(
-          "^( {2}| {4})(?!return|new|if|for|while|switch|try|throw|[.}@*/])\\S[^=(]*\\(.*");
+          "^( {2}| {4})(?!return|new|if|for|while|switch|try|throw|[.}@*/\"])\\S[^=(]*\\(.*");
 
   private static final Pattern WORLD_BY_NAME =
       Pattern.compile("[=!]= World\\.|case (DOCKER|SIM)\\b");
