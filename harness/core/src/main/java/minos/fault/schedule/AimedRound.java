@@ -1,5 +1,6 @@
 package minos.fault.schedule;
 
+import static minos.fault.schedule.DenseFaults.DAMAGE;
 import static minos.fault.schedule.DenseFaults.PARTITION;
 
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.cluster.StoreEvent;
-import minos.fault.BugClass;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultType;
@@ -37,7 +37,7 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
   }
 
   boolean canDamageHolder() {
-    return canPartition() && steps.has(AimedRound::damagesLog);
+    return steps.faults().hasTypeMatching(DAMAGE);
   }
 
   boolean canPartition() {
@@ -108,19 +108,23 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
   }
 
   /**
-   * With writes on a bare majority, damages the log of one holder, cuts off the others, and lets
-   * the nodes without them return.
+   * With writes on a bare majority, damages a file of one holder, cuts off the others, and lets the
+   * nodes without those writes return. Without partitions, only the damage remains.
    */
   List<RoundStep> damageHolder() {
-    RoundStep laggardHeal = leaveBareMajority();
-    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 1));
-    RoundStep holderHeal = steps.inject(PARTITION, DenseTargets::leaderInLargestMinority);
-    RoundStep restore = steps.inject(AimedRound::damagesLog, DenseTargets::onConnectedNodes);
-    steps.add(laggardHeal);
+    List<RoundStep> laggardHeals = new ArrayList<>();
+    List<RoundStep> laterHeals = new ArrayList<>();
+    if (canPartition()) {
+      laggardHeals.add(leaveBareMajority());
+      steps.add(new RoundStep.RunLoad(/* electionTimes= */ 1));
+      laterHeals.add(steps.inject(PARTITION, DenseTargets::leaderInLargestMinority));
+    }
+    laterHeals.add(
+        steps.inject(steps.faults().draw(DAMAGE).orElseThrow(), DenseTargets::onConnectedNodes));
+    steps.addAll(laggardHeals);
     // A correct node refuses to start, so this is no sample of an election.
     steps.waitElectionTimes(2);
-    steps.add(holderHeal);
-    steps.add(restore);
+    steps.addAll(laterHeals);
     return steps.finish();
   }
 
@@ -213,9 +217,5 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
 
   private static String localReader(DenseTargets now) {
     return now.view().nodeOf(StoreEvent.Kind.LOCAL_READ).orElseGet(now::leader);
-  }
-
-  private static boolean damagesLog(FaultType type) {
-    return BugClass.DAMAGED_LOGS.topic().types().contains(type);
   }
 }

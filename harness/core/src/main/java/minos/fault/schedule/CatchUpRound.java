@@ -37,15 +37,12 @@ record CatchUpRound(DenseTargets targets, RoundBuilder steps) {
     return targets.followers().size() > 1 && steps.has(PARTITION_REJECT::equals);
   }
 
-  /**
-   * Draws the whole round.
-   *
-   * @param lagNanos how long the follower stays away at first, after it has missed a write
-   */
-  List<RoundStep> draw(long lagNanos) {
+  List<RoundStep> draw() {
     RoundStep heal = cutOffFollower();
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    steps.add(new RoundStep.Sleep(lagNanos));
+    if (targets.view().hasBallast() && steps.nextSeed().flip()) {
+      steps.sleepUntilLogIsTrimmed();
+    }
     long interruptions = steps.nextSeed().between(INTERRUPTIONS_MIN, INTERRUPTIONS_MAX + 1);
     for (int i = 0; i < interruptions; i++) {
       boolean isAtSyscall =

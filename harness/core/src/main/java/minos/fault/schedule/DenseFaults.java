@@ -22,6 +22,7 @@ final class DenseFaults {
   static final Predicate<FaultType> KILL = ISOLATION.and(it -> it.family() == Fault.Family.KILL);
   static final Predicate<FaultType> PAUSE = it -> it.family() == Fault.Family.PAUSE;
   static final Predicate<FaultType> DELAY = BuiltInFaultType.PACKETS_DELAY::equals;
+  static final Predicate<FaultType> DAMAGE = hasDenseUse(DenseUse.DAMAGE);
   static final Predicate<FaultType> AT_CALL = hasDenseUse(DenseUse.AT_CALL);
 
   private final List<FaultType> types;

@@ -90,8 +90,8 @@ final class DenseRound {
   /** The steps that heal the faults that last until the round ends. */
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
-  DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
-    this.faults = faults;
+  DenseRound(DenseTargets targets, RoundBuilder steps) {
+    this.faults = steps.faults();
     this.targets = targets;
     this.view = targets.view();
     this.steps = steps;
@@ -102,8 +102,11 @@ final class DenseRound {
   }
 
   boolean canMove() {
-    return faults.hasTypeMatching(
-        hasDenseUse(DenseUse.OWN_ROUND).or(hasDenseUse(DenseUse.AT_CALL)).negate());
+    return faults.hasTypeMatching(ISOLATION.or(hasDenseUse(DenseUse.BACKGROUND)));
+  }
+
+  boolean canCutPower() {
+    return faults.hasTypeMatching(FaultType::losesPowerImmediately);
   }
 
   boolean canIsolate() {
@@ -126,10 +129,18 @@ final class DenseRound {
    * Cuts the power of all nodes right after acknowledged writes, so that no replica can restore
    * them.
    */
-  List<RoundStep> totalPowerLoss(FaultType type) {
+  List<RoundStep> totalPowerLoss() {
+    FaultType type =
+        targets.selectedFaults().stream()
+            .map(Fault::type)
+            .filter(FaultType::losesPowerImmediately)
+            .findFirst()
+            .orElseThrow();
     steps.add(new RoundStep.Sleep(POWER_LOSS_DELAY_NANOS));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     roundHeals.add(steps.inject(type, DenseTargets::onAllNodes));
+    // A store that restarts at once would leave no time for a request, and need a second blackout.
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 0.25));
     return finish();
   }
 
@@ -153,10 +164,7 @@ final class DenseRound {
       if (canPauseAndIsolate() && steps.percentChance(PAUSE_AND_ISOLATE_PERCENT)) {
         pauseAndIsolateLeader();
       } else {
-        boolean canContinue = addMove(drawTarget());
-        if (!canContinue) {
-          break;
-        }
+        addMove(drawTarget());
       }
     }
     return finish();
@@ -187,41 +195,18 @@ final class DenseRound {
         : steps.inject(type, DenseTargets::onAnyTarget);
   }
 
-  /**
-   * Adds one move. Returns false if it damaged a file: that node may stay down, so the round must
-   * end.
-   */
-  private boolean addMove(MoveTarget target) {
+  private void addMove(MoveTarget target) {
     List<RoundStep> earlierHeals = List.copyOf(moveHeals);
     moveHeals.clear();
     boolean losesLeader = isolate(target);
-    boolean followsEarlierMove = !earlierHeals.isEmpty();
-    // If no fault can isolate nodes, file damage takes its place.
-    boolean damagesFile =
-        faults.hasTypeMatching(hasDenseUse(DenseUse.DAMAGE))
-            && (!canIsolate()
-                || (losesLeader
-                    && followsEarlierMove
-                    && faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))));
-    if (damagesFile) {
-      roundHeals.addFirst(
-          steps.inject(
-              faults.draw(hasDenseUse(DenseUse.DAMAGE)).orElseThrow(),
-              DenseTargets::onConnectedNodes));
-    } else if (target == MoveTarget.NOBODY || steps.percentChance(RESTART_PERCENT)) {
+    if (target == MoveTarget.NOBODY || steps.percentChance(RESTART_PERCENT)) {
       restart(
           steps.percentChance(RESTART_CONNECTED_PERCENT)
               ? DenseTargets::onConnectedNodes
               : DenseTargets::onAnyTarget);
     }
     steps.addAll(earlierHeals);
-    if (damagesFile) {
-      steps.awaitElection();
-      steps.runLoadForAtMostElectionTimes(1);
-    } else {
-      awaitNextMove(losesLeader);
-    }
-    return !damagesFile;
+    awaitNextMove(losesLeader);
   }
 
   private boolean canPauseAndIsolate() {

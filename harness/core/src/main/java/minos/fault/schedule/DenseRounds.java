@@ -13,14 +13,16 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * The rounds (short sequences of faults) of {@code --fault-schedule dense}; {@link
- * DenseRoundChooser} picks each one. Between faults, a round waits for events in the store, or for
- * a multiple of the time that an election takes, so a faster store gets more faults.
+ * The rounds (short sequences of faults) of {@code --fault-schedule dense}; {@link RoundKind} picks
+ * each one. Between faults, a round waits for events in the store, or for a multiple of the time
+ * that an election takes, so a faster store gets more faults.
  *
  * @param selectedFaults all faults that may be drawn
  */
 record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRounds past)
     implements Rounds {
+  /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
+  private static final int SILENT_FAULT_ONE_IN = 3;
 
   /**
    * Creates the dense schedule.
@@ -63,14 +65,32 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
   @Override
   public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
     DenseTargets targets = new DenseTargets(roles, selectedFaults, view, seed);
-    DenseRoundChooser.Choice choice = new DenseRoundChooser(targets, past, nanos).choose();
+    RoundConditions now = new RoundConditions(targets, past, nanos);
+    RoundBuilder builder = new RoundBuilder(faultsOfRound(now), targets, past.faultCount(), seed);
+    RoundKind kind = RoundKind.draw(now, builder, seed.child("kind"));
     List<RoundStep> steps = new ArrayList<>(retryFailedRestarts(view));
-    steps.addAll(choice.steps());
+    steps.addAll(kind.steps.apply(targets, builder));
     // A blackout (a power loss of all nodes) may be skipped or repeated. It does not advance the
     // seed, so the later rounds get the same seeds either way.
-    Seed nextSeed = choice.kind() == RoundKind.BLACKOUT ? seed : seed.next();
+    Seed nextSeed = kind == RoundKind.BLACKOUT ? seed : seed.next();
+    PastRounds withThis = past.withRound(kind, builder.injectedTypes());
     return Optional.of(
-        new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, choice.past())));
+        new DrawnRound(steps, new DenseRounds(selectedFaults, roles, nextSeed, withThis)));
+  }
+
+  private DenseFaults faultsOfRound(RoundConditions now) {
+    DenseFaults faults =
+        new DenseFaults(now.allowedTypes(), now.preferredTypes(), seed.child("types"));
+    // Prefer the types that the suite has not tested, but only in half of the rounds: a type that
+    // never takes effect stays untested, and would crowd out all other types.
+    if (seed.child("missed types").flip()) {
+      faults.preferUntilDrawn(now.typesMissedBySuite());
+    }
+    if (now.targets().view().hasSlowFailover()
+        && seed.child("silent").below(SILENT_FAULT_ONE_IN) > 0) {
+      faults.avoidSilentOutages();
+    }
+    return faults;
   }
 
   /**

@@ -99,27 +99,23 @@ record MaintenanceRound(DenseTargets targets, RoundBuilder steps) {
   List<RoundStep> drawInterruptedCustomFault() {
     List<String> nodes = new ArrayList<>(targets.followers());
     nodes.add(targets.leader());
-    addCustomFault(steps.nextSeed().pick(nodes), /* isInterrupted= */ true);
-    return steps.finish();
-  }
-
-  /** Adds a custom fault, and optionally a crash during or just after it. */
-  void addCustomFault(String node, boolean isInterrupted) {
+    String node = steps.nextSeed().pick(nodes);
     FaultType customFault = steps.draw(this::isTestedCustomFault);
     RoundStep customHeal =
         steps.inject(
             customFault,
             new RoundStep.Inject(
                 (view, electionNanos) -> Fault.onNodes(customFault, List.of(node)),
-                /* awaited= */ !isInterrupted));
-    if (!isInterrupted) {
-      steps.add(customHeal);
-      return;
-    }
+                /* awaited= */ false));
     boolean usesSyscallFault = hasSyscallFaults() && (!steps.has(KILL) || steps.percentChance(75));
     steps.sleepUpToMillis(usesSyscallFault ? 50 : 300);
     RoundStep restart = steps.inject(usesSyscallFault ? AT_CALL : KILL, List.of(node));
     steps.add(customHeal);
     steps.add(restart);
+    return steps.finish();
+  }
+
+  void runCustomFault(String node) {
+    steps.add(steps.inject(this::isTestedCustomFault, List.of(node)));
   }
 }

@@ -3,7 +3,6 @@ package minos.fault.schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import minos.fault.Fault;
 import minos.fault.FaultType;
@@ -14,16 +13,11 @@ import minos.fault.NamedFaults;
  * run.
  *
  * @param triesByType the number of rounds that used each fault type, not counting blackouts
- * @param lag how long followers were last isolated to make them catch up from a snapshot
  */
 record PastRounds(
-    Map<RoundKind, Integer> roundsByKind,
-    int faultCount,
-    Map<FaultType, Integer> triesByType,
-    Optional<FollowerLag> lag) {
+    Map<RoundKind, Integer> roundsByKind, int faultCount, Map<FaultType, Integer> triesByType) {
 
-  static final PastRounds NONE =
-      new PastRounds(Map.of(), /* faultCount= */ 0, Map.of(), Optional.empty());
+  static final PastRounds NONE = new PastRounds(Map.of(), /* faultCount= */ 0, Map.of());
 
   /** Rounds prefer an untested entry of {@code --faults} until it has had this many tries. */
   private static final int TRIES_MAX = 5;
@@ -36,11 +30,7 @@ record PastRounds(
     if (kind != RoundKind.BLACKOUT) {
       injectedTypes.stream().distinct().forEach(type -> tries.merge(type, 1, Integer::sum));
     }
-    return new PastRounds(rounds, faultCount + injectedTypes.size(), tries, lag);
-  }
-
-  PastRounds withLag(FollowerLag newLag) {
-    return new PastRounds(roundsByKind, faultCount, triesByType, Optional.of(newLag));
+    return new PastRounds(rounds, faultCount + injectedTypes.size(), tries);
   }
 
   int roundCount(RoundKind kind) {

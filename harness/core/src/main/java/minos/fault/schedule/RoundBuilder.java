@@ -27,6 +27,9 @@ final class RoundBuilder {
   /** The time to set up an armed fault, which awaits its system call as the schedule goes on. */
   private static final long ARMING_NANOS = 10_000_000;
 
+  private static final long SNAPSHOT_LAG_NANOS_MIN = 500_000_000;
+  private static final long SNAPSHOT_LAG_NANOS_MAX = 8_000_000_000L;
+
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final int faultsBefore;
@@ -42,6 +45,11 @@ final class RoundBuilder {
     this.targets = targets;
     this.faultsBefore = faultsBefore;
     this.seed = seed;
+  }
+
+  /** The types for all roles; {@link #has} and {@link #draw} know only those for the main role. */
+  DenseFaults faults() {
+    return faults;
   }
 
   /** The type of each fault so far. */
@@ -179,6 +187,17 @@ final class RoundBuilder {
     double millisMin = 5;
     double millis = millisMin * Math.pow(millisMax / millisMin, nextSeed().uniform());
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
+  }
+
+  /**
+   * Keeps isolated nodes away for so long that they may need a snapshot. A store that is slow to
+   * fail over is usually slow to trim its log, too.
+   */
+  void sleepUntilLogIsTrimmed() {
+    long nanosMax =
+        Math.clamp(
+            targets.view().failoverNanos(), 2 * SNAPSHOT_LAG_NANOS_MIN, SNAPSHOT_LAG_NANOS_MAX);
+    steps.add(new RoundStep.Sleep(nextSeed().between(SNAPSHOT_LAG_NANOS_MIN, nanosMax)));
   }
 
   /**

@@ -38,6 +38,10 @@ record RoundConditions(DenseTargets targets, PastRounds past, long elapsedNanos)
     return isCustomFaultDue() || overdueTypes().stream().anyMatch(hasDenseUse(DenseUse.OWN_ROUND));
   }
 
+  boolean hasOverdueDamage() {
+    return overdueTypes().stream().anyMatch(DenseFaults.DAMAGE);
+  }
+
   /**
    * Background faults occur mostly in rounds of random moves, and the run is extended until they
    * are tested.
@@ -49,6 +53,10 @@ record RoundConditions(DenseTargets targets, PastRounds past, long elapsedNanos)
 
   boolean lacksSoloFault() {
     return lacks(DenseUse.OWN_ROUND);
+  }
+
+  boolean lacksDamage() {
+    return lacks(DenseUse.DAMAGE);
   }
 
   boolean lacksSyscallFaults() {

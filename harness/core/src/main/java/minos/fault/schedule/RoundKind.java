@@ -7,6 +7,8 @@ import static minos.fault.schedule.TwoLeadersRound.REMOVAL;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.fault.BuiltInFaultType;
@@ -21,38 +23,44 @@ import minos.generate.Seed;
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 enum RoundKind {
   /** A power loss of all nodes. */
-  BLACKOUT(
-      it -> it.powerLoss().isPresent(),
-      it -> it.moves.totalPowerLoss(it.powerLoss().orElseThrow())),
-  LONG_ISOLATION(it -> it.moves.canIsolate(), it -> it.moves.longIsolation()),
-  RANDOM_MOVES(it -> it.moves.canMove(), it -> it.moves.randomMoves()),
+  BLACKOUT(DenseRound::new, DenseRound::canCutPower, DenseRound::totalPowerLoss),
+  LONG_ISOLATION(DenseRound::new, DenseRound::canIsolate, DenseRound::longIsolation),
+  RANDOM_MOVES(DenseRound::new, DenseRound::canMove, DenseRound::randomMoves),
   /** A single fault, which needs a healthy cluster. */
-  SOLO(it -> it.moves.hasSingleFault(), it -> it.moves.singleFault()),
-  SUCCESSION(it -> it.succession.isPossible(), DenseRoundChooser::drawSuccession),
-  FORMER_LEADER(it -> it.formerLeader.isPossible(), it -> it.formerLeader.draw()),
-  CATCH_UP(it -> it.catchUp.isPossible(), DenseRoundChooser::drawCatchUp),
-  OUTAGE(it -> it.outage.isPossible(), it -> it.outage.draw()),
-  SYSTEM_CALLS(it -> it.maintenance.hasSyscallFaults(), it -> it.maintenance.drawSyscallFaults()),
+  SOLO(DenseRound::new, DenseRound::hasSingleFault, DenseRound::singleFault),
+  SUCCESSION(SuccessionRound::new, SuccessionRound::isPossible, SuccessionRound::draw),
+  FORMER_LEADER(FormerLeaderRound::new, FormerLeaderRound::isPossible, FormerLeaderRound::draw),
+  CATCH_UP(CatchUpRound::new, CatchUpRound::isPossible, CatchUpRound::draw),
+  OUTAGE(OutageRound::new, OutageRound::isPossible, OutageRound::draw),
+  SYSTEM_CALLS(
+      MaintenanceRound::new,
+      MaintenanceRound::hasSyscallFaults,
+      MaintenanceRound::drawSyscallFaults),
   INTERRUPTED_ACTION(
-      it -> it.maintenance.canInterruptCustomFault(),
-      it -> it.maintenance.drawInterruptedCustomFault()),
+      MaintenanceRound::new,
+      MaintenanceRound::canInterruptCustomFault,
+      MaintenanceRound::drawInterruptedCustomFault),
   TAKE_AWAY_COPIES(
-      it -> it.aimed.canStrikeHolder(FaultType::losesPowerImmediately),
-      it -> it.aimed.takeAwayCopies()),
+      AimedRound::new,
+      it -> it.canStrikeHolder(FaultType::losesPowerImmediately),
+      AimedRound::takeAwayCopies),
   SKIPPED_SYNC(
-      it -> it.aimed.canStrikeHolder(BuiltInFaultType.POWER_LOSS_AT_CALL::equals),
-      it -> it.aimed.losePowerAfterSkippedSync()),
+      AimedRound::new,
+      it -> it.canStrikeHolder(BuiltInFaultType.POWER_LOSS_AT_CALL::equals),
+      AimedRound::losePowerAfterSkippedSync),
   FAILED_WRITE(
-      it -> it.aimed.canStrikeHolder(BuiltInFaultType.ERROR_AT_CALL::equals),
-      it -> it.aimed.failWrite()),
-  DAMAGE_HOLDER(it -> it.aimed.canDamageHolder(), it -> it.aimed.damageHolder()),
-  LOCAL_READER(it -> it.aimed.canPartition(), it -> it.aimed.cutOffLocalReader()),
-  LATE_APPENDS(it -> it.twoLeaders.canUse(DELAY), it -> it.twoLeaders.lateAppends()),
-  LATE_REPLIES(it -> it.twoLeaders.canUse(DELAY), it -> it.twoLeaders.lateReplies()),
+      AimedRound::new,
+      it -> it.canStrikeHolder(BuiltInFaultType.ERROR_AT_CALL::equals),
+      AimedRound::failWrite),
+  DAMAGE_HOLDER(AimedRound::new, AimedRound::canDamageHolder, AimedRound::damageHolder),
+  LOCAL_READER(AimedRound::new, AimedRound::canPartition, AimedRound::cutOffLocalReader),
+  LATE_APPENDS(TwoLeadersRound::new, it -> it.canUse(DELAY), TwoLeadersRound::lateAppends),
+  LATE_REPLIES(TwoLeadersRound::new, it -> it.canUse(DELAY), TwoLeadersRound::lateReplies),
   RIVAL_CANDIDATES(
-      it -> it.twoLeaders.canUse(DELAY) && it.twoLeaders.canUse(KILL),
-      it -> it.twoLeaders.rivalCandidates()),
-  EVEN_SPLIT(it -> it.twoLeaders.canUse(REMOVAL), it -> it.twoLeaders.evenSplit());
+      TwoLeadersRound::new,
+      it -> it.canUse(DELAY) && it.canUse(KILL),
+      TwoLeadersRound::rivalCandidates),
+  EVEN_SPLIT(TwoLeadersRound::new, it -> it.canUse(REMOVAL), TwoLeadersRound::evenSplit);
 
   /** In place of a weight: the topmost such row whose condition holds is taken. */
   private static final int FIRST = Integer.MAX_VALUE;
@@ -68,10 +76,12 @@ enum RoundKind {
           new Row(BLACKOUT, RoundConditions::lacksBlackout, FIRST, FIRST),
           new Row(LONG_ISOLATION, RoundConditions::lacksLongIsolation, FIRST, FIRST),
           new Row(SOLO, RoundConditions::hasUrgentSoloFault, FIRST, FIRST),
+          new Row(DAMAGE_HOLDER, RoundConditions::hasOverdueDamage, FIRST, FIRST),
           new Row(RANDOM_MOVES, RoundConditions::hasOverdueFault, FIRST, FIRST),
           new Row(SYSTEM_CALLS, RoundConditions::lacksOnlySyscallFaults, FIRST, FIRST),
           new Row(SYSTEM_CALLS, RoundConditions::lacksSyscallFaults, 20, FIRST),
           new Row(SOLO, RoundConditions::lacksSoloFault, 20, 6),
+          new Row(DAMAGE_HOLDER, RoundConditions::lacksDamage, 10, 12),
           new Row(SOLO, always -> true, 2, 1),
           new Row(RANDOM_MOVES, always -> true, 15, 6),
           // What the score needs.
@@ -95,21 +105,23 @@ enum RoundKind {
           new Row(INTERRUPTED_ACTION, RoundConditions::hasBallast, 40, 12));
 
   /** Whether the store and the selected faults allow such a round. */
-  final Predicate<DenseRoundChooser> isPossible;
+  private final BiPredicate<DenseTargets, RoundBuilder> isPossible;
 
-  final Function<DenseRoundChooser, List<RoundStep>> steps;
+  final BiFunction<DenseTargets, RoundBuilder, List<RoundStep>> steps;
 
-  RoundKind(
-      Predicate<DenseRoundChooser> isPossible, Function<DenseRoundChooser, List<RoundStep>> steps) {
-    this.isPossible = isPossible;
-    this.steps = steps;
+  <R> RoundKind(
+      BiFunction<DenseTargets, RoundBuilder, R> round,
+      Predicate<R> isPossible,
+      Function<R, List<RoundStep>> draw) {
+    this.isPossible = (targets, builder) -> isPossible.test(round.apply(targets, builder));
+    this.steps = round.andThen(draw);
   }
 
   /** Draws one of the kinds that the store and the selected faults allow. */
-  static RoundKind draw(RoundConditions now, DenseRoundChooser chooser, Seed seed) {
+  static RoundKind draw(RoundConditions now, RoundBuilder builder, Seed seed) {
     List<RoundKind> lots = new ArrayList<>();
     for (Row row : TABLE) {
-      if (row.condition().test(now) && row.kind().isPossible.test(chooser)) {
+      if (row.condition().test(now) && row.kind().isPossible.test(now.targets(), builder)) {
         int weight = now.targets().view().hasSlowFailover() ? row.slowWeight() : row.fastWeight();
         if (weight == FIRST) {
           return row.kind();

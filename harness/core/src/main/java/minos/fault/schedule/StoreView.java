@@ -32,17 +32,6 @@ public record StoreView(
     long failoverNanos,
     TestCoverage coverage,
     FaultBounds bounds) {
-  /** Creates the view of a store that must survive faults of any size. */
-  public StoreView(
-      Roles roles,
-      Optional<String> leader,
-      Map<StoreEvent.Kind, SeenEvent> events,
-      List<FaultRecord> activeFaults,
-      long failoverNanos,
-      TestCoverage coverage) {
-    this(roles, leader, events, activeFaults, failoverNanos, coverage, FaultBounds.NONE);
-  }
-
   /** From this failover time on, a store is slow: only a few rounds of faults fit in a run. */
   public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 
@@ -59,7 +48,8 @@ public record StoreView(
           /* events= */ Map.of(),
           /* activeFaults= */ List.of(),
           /* failoverNanos= */ 0,
-          TestCoverage.EMPTY);
+          TestCoverage.EMPTY,
+          FaultBounds.NONE);
 
   /**
    * What this run and the other runs of its suite have tested so far.

@@ -1,9 +1,10 @@
 package minos.fault.schedule;
 
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import minos.fault.Situation;
 import minos.generate.Seed;
 
@@ -16,14 +17,14 @@ import minos.generate.Seed;
  * @param voterLag how far the voters fall behind
  * @param votersLeaveFirst whether the voters leave before the successor returns; there is then no
  *     majority until the successor catches up
- * @param extraFaults the extra fault at each rejoin, if any
+ * @param struckRejoins the rejoins at which a node gets a fault at a system call
  * @param crashesInRecovery whether to restart the caught-up successor and crash it during recovery
  */
 record SuccessionPlan(
     Lag successorLag,
     Lag voterLag,
     boolean votersLeaveFirst,
-    Map<RejoinPoint, ExtraFault> extraFaults,
+    Set<RejoinPoint> struckRejoins,
     boolean crashesInRecovery) {
   /** Whether a node needs only the missing log entries (DIFF) or a snapshot to catch up. */
   enum Lag {
@@ -41,35 +42,7 @@ record SuccessionPlan(
     LEADER_RETURN
   }
 
-  /** An extra fault as a node rejoins. */
-  enum ExtraFault {
-    /** A crash or write error at a system call, set up before the node rejoins. */
-    AT_SYSCALL,
-    /** The node is killed, stopped or partitioned again soon after rejoining. */
-    INTERRUPT,
-    /** Like INTERRUPT, but hits the leader that serves the catch-up. */
-    INTERRUPT_LEADER,
-    /** The whole majority is killed as soon as it serves clients. */
-    RESTART_MAJORITY,
-    /** A custom fault, such as a compaction. */
-    ACTION
-  }
-
-  /** The list to draw from; a fault that is repeated is more likely. */
-  private static final List<ExtraFault> EXTRA_FAULTS =
-      List.of(
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.AT_SYSCALL,
-          ExtraFault.INTERRUPT,
-          ExtraFault.INTERRUPT_LEADER,
-          ExtraFault.RESTART_MAJORITY,
-          ExtraFault.ACTION);
-
-  private static final int EXTRA_FAULT_PERCENT = 70;
+  private static final int STRIKE_PERCENT = 45;
 
   /**
    * Draws a plan. Only half of the plans aim for the {@link Situation} (a rare cluster state) that
@@ -78,13 +51,8 @@ record SuccessionPlan(
    * @param hasBallast whether there is enough background load to force snapshots
    */
   static SuccessionPlan draw(Map<Situation, Integer> timesReached, boolean hasBallast, Seed seed) {
-    Map<RejoinPoint, ExtraFault> extraFaults = new EnumMap<>(RejoinPoint.class);
-    for (RejoinPoint point : RejoinPoint.values()) {
-      Seed pointSeed = seed.child(point.name());
-      if (pointSeed.below(100) < EXTRA_FAULT_PERCENT) {
-        extraFaults.put(point, pointSeed.child("strike").pick(EXTRA_FAULTS));
-      }
-    }
+    Set<RejoinPoint> struckRejoins = EnumSet.allOf(RejoinPoint.class);
+    struckRejoins.removeIf(point -> seed.child(point.name()).below(100) >= STRIKE_PERCENT);
     boolean successorNeedsSnapshot = seed.child("successor").flip();
     boolean crashesInRecovery = seed.child("recovery").below(8) == 0;
     boolean targetsRarestSituation = seed.child("aims").flip();
@@ -92,9 +60,9 @@ record SuccessionPlan(
       switch (rarest(timesReached, hasBallast, seed)) {
         case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
         case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
-        case SERVED_LAGGING_NODE -> extraFaults.remove(RejoinPoint.ELECTION);
-        case STRUCK_IN_CATCH_UP -> extraFaults.put(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL);
-        case STRUCK_IN_ELECTION -> extraFaults.put(RejoinPoint.ELECTION, ExtraFault.AT_SYSCALL);
+        case SERVED_LAGGING_NODE -> struckRejoins.remove(RejoinPoint.ELECTION);
+        case STRUCK_IN_CATCH_UP -> struckRejoins.add(RejoinPoint.CATCH_UP);
+        case STRUCK_IN_ELECTION -> struckRejoins.add(RejoinPoint.ELECTION);
         case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }
@@ -103,7 +71,7 @@ record SuccessionPlan(
         hasBallast && successorNeedsSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
         hasBallast && votersNeedSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
         /* votersLeaveFirst= */ seed.child("needed").flip(),
-        extraFaults,
+        struckRejoins,
         crashesInRecovery);
   }
 
@@ -113,9 +81,5 @@ record SuccessionPlan(
         .filter(it -> hasBallast || it != Situation.LED_AFTER_SNAPSHOT)
         .min(Comparator.comparingInt(it -> timesReached.getOrDefault(it, 0)))
         .orElseThrow();
-  }
-
-  boolean needsSnapshot() {
-    return successorLag == Lag.SNAPSHOT || voterLag == Lag.SNAPSHOT;
   }
 }

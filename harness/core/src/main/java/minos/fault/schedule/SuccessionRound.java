@@ -2,24 +2,20 @@ package minos.fault.schedule;
 
 import static minos.fault.schedule.DenseFaults.AT_CALL;
 import static minos.fault.schedule.DenseFaults.ISOLATION;
-import static minos.fault.schedule.DenseFaults.KILL;
 import static minos.fault.schedule.DenseFaults.PARTITION;
 import static minos.fault.schedule.DenseFaults.PAUSE;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
-import minos.fault.BugClass;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
-import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
 import minos.fault.schedule.SuccessionPlan.RejoinPoint;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the steps of a round of faults that decides who leads next. One follower, the successor,
@@ -27,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * that lag, the voters. Only the successor can win that election, so whatever its catch-up got
  * wrong becomes the state of the store.
  *
- * <p>With five nodes, where {@code -} is isolated and {@code *} is an optional extra fault, which
- * hits while a node rejoins:
+ * <p>With five nodes, where {@code -} is isolated and {@code *} is an optional fault at a system
+ * call, which hits while a node rejoins:
  *
  * <pre>
  * leader    ==================--------*===
@@ -46,9 +42,6 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
    */
   private static final long RETRY_NANOS = 2_000_000_000L;
 
-  /** The chance that the successor's data is damaged before the election. */
-  private static final int DAMAGE_PERCENT = 20;
-
   /**
    * The chance that another system call fault hits the node in its next catch-up. Only slow stores
    * get this, since another round would cost them an election.
@@ -57,7 +50,7 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
 
   /**
    * The chance that only partitions are considered for isolating a slow store's nodes. Restarts
-   * take most of such a store's time, so kills are reserved for the extra faults.
+   * take most of such a store's time, so kills are reserved for system calls.
    */
   private static final int PREFER_PARTITION_PERCENT = 70;
 
@@ -69,28 +62,28 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
     return steps.has(LAG) && targets.followers().size() > 1;
   }
 
-  /**
-   * Draws the whole round.
-   *
-   * @param snapshotLagNanos how long a node stays away when the plan wants it to catch up by a
-   *     snapshot
-   */
-  List<RoundStep> draw(SuccessionPlan plan, long snapshotLagNanos) {
+  List<RoundStep> draw() {
+    StoreView view = targets.view();
+    return follow(
+        SuccessionPlan.draw(view.coverage().situations(), view.hasBallast(), steps.nextSeed()));
+  }
+
+  List<RoundStep> follow(SuccessionPlan plan) {
     List<RoundStep> voterHeals = new ArrayList<>();
     List<String> lastVoterToLeave = voters().subList(0, 1);
     if (voters().size() > 1) {
       voterHeals.add(isolate(voters().subList(1, voters().size())));
-      buildUpLag(Lag.DIFF, /* snapshotLagNanos= */ 0);
+      buildUpLag(Lag.DIFF);
     }
     RoundStep successorHeal = isolate(List.of(successor()));
-    buildUpLag(plan.successorLag(), snapshotLagNanos);
+    buildUpLag(plan.successorLag());
     if (plan.votersLeaveFirst()) {
       voterHeals.add(isolate(lastVoterToLeave));
     }
     rejoin(
         List.of(successorHeal),
         successor(),
-        plan.extraFaults().get(RejoinPoint.CATCH_UP),
+        plan.struckRejoins().contains(RejoinPoint.CATCH_UP),
         /* hasMajorityWithoutNode= */ !plan.votersLeaveFirst());
     if (plan.crashesInRecovery() && steps.has(OutageRound.CRASH_AT_CALL)) {
       FaultType crash = steps.draw(OutageRound.CRASH_AT_CALL);
@@ -100,8 +93,8 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
       steps.runLoadForAtMostElectionTimes(1);
       voterHeals.add(isolate(lastVoterToLeave));
     }
-    buildUpLag(plan.voterLag(), snapshotLagNanos);
-    replaceLeader(voterHeals, plan.extraFaults());
+    buildUpLag(plan.voterLag());
+    replaceLeader(voterHeals, plan.struckRejoins());
     return steps.finish();
   }
 
@@ -109,10 +102,10 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
   void promoteFirstFollower() {
     RoundStep voterHeal = isolate(voters());
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    replaceLeader(List.of(voterHeal), /* extraFaults= */ Map.of());
+    replaceLeader(List.of(voterHeal), /* struckRejoins= */ Set.of());
   }
 
-  private void replaceLeader(List<RoundStep> voterHeals, Map<RejoinPoint, ExtraFault> extraFaults) {
+  private void replaceLeader(List<RoundStep> voterHeals, Set<RejoinPoint> struckRejoins) {
     // The leader leaves with enough up-to-date followers that the successor needs every voter.
     List<String> leaving =
         new ArrayList<>(
@@ -120,95 +113,57 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
     leaving.add(targets.leader());
     // Sometimes wait for a snapshot: right after one, the log that decides the election may be
     // empty.
-    if (hasSnapshots() && steps.nextSeed().flip()) {
+    if (targets.view().hasSeen(Kind.SNAPSHOT) && steps.nextSeed().flip()) {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
     RoundStep leaderHeal = isolate(leaving, ISOLATION);
-    if (steps.has(this::damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
-      electWithDamagedData(voterHeals);
-      steps.add(leaderHeal);
-      return;
-    }
-    String extraFaultTarget =
-        steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
+    String struckNode = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
     rejoin(
         voterHeals,
-        extraFaultTarget,
-        extraFaults.get(RejoinPoint.ELECTION),
+        struckNode,
+        struckRejoins.contains(RejoinPoint.ELECTION),
         /* hasMajorityWithoutNode= */ false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.runLoadForAtMostElectionTimes(1);
     rejoin(
         List.of(leaderHeal),
         targets.leader(),
-        extraFaults.get(RejoinPoint.LEADER_RETURN),
+        struckRejoins.contains(RejoinPoint.LEADER_RETURN),
         /* hasMajorityWithoutNode= */ true);
   }
 
-  /**
-   * Damages the successor's data before the election. A correct node may then refuse to start, so
-   * no further fault is injected until its file is restored.
-   */
-  private void electWithDamagedData(List<RoundStep> voterHeals) {
-    RoundStep restore = steps.inject(this::damagesData, List.of(successor()));
-    steps.addAll(voterHeals);
-    steps.awaitElection();
-    steps.runLoadForAtMostElectionTimes(1);
-    steps.add(restore);
-  }
-
   /** Lets isolated nodes fall behind: by some log entries (DIFF), or enough for a snapshot. */
-  private void buildUpLag(Lag lag, long snapshotLagNanos) {
+  private void buildUpLag(Lag lag) {
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
       steps.sleepUpToMillis(300);
       return;
     }
-    steps.add(new RoundStep.Sleep(snapshotLagNanos));
-    if (maintenance().hasCustomFault() && steps.nextSeed().flip()) {
+    steps.sleepUntilLogIsTrimmed();
+    MaintenanceRound maintenance = new MaintenanceRound(targets, steps);
+    if (maintenance.hasCustomFault() && steps.nextSeed().flip()) {
       // A custom fault such as a compaction may force a snapshot.
-      maintenance().addCustomFault(targets.leader(), /* isInterrupted= */ false);
+      maintenance.runCustomFault(targets.leader());
     }
   }
 
   /**
-   * Heals faults, and injects the extra fault while the node rejoins. If the run has no fault type
-   * for that extra fault, isolates the node again instead.
+   * Heals faults, and may strike the node at a system call while it rejoins.
    *
    * @param hasMajorityWithoutNode whether clients are served while the node is isolated
    */
   private void rejoin(
-      List<RoundStep> heals,
-      String node,
-      @Nullable ExtraFault extraFault,
-      boolean hasMajorityWithoutNode) {
-    if (extraFault == ExtraFault.AT_SYSCALL && steps.has(AT_CALL)) {
-      RoundStep restart = rejoinWithSyscallFault(heals, node);
-      boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
-      while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
-        restart = rejoinWithSyscallFault(List.of(restart), node);
-      }
-      steps.add(restart);
+      List<RoundStep> heals, String node, boolean isStruck, boolean hasMajorityWithoutNode) {
+    if (!isStruck || !steps.has(AT_CALL)) {
+      steps.addAll(heals);
       return;
     }
-    steps.addAll(heals);
-    if (extraFault == ExtraFault.RESTART_MAJORITY && steps.has(KILL)) {
-      steps.await(Kind.WRITE, Purpose.TRIGGER);
-      RoundStep restart = steps.inject(KILL, DenseTargets::onConnectedNodes);
-      steps.add(restart);
-    } else if (extraFault == ExtraFault.ACTION && maintenance().hasCustomFault()) {
-      steps.sleepUpToMillis(500);
-      boolean isInterrupted = maintenance().canInterruptCustomFault() && steps.nextSeed().flip();
-      maintenance().addCustomFault(node, isInterrupted);
-    } else if (extraFault != null) {
-      steps.sleepUpToMillis(1_000);
-      RoundStep heal =
-          extraFault == ExtraFault.INTERRUPT_LEADER
-              ? steps.inject(LAG, DenseTargets::leader)
-              : isolate(List.of(node));
-      steps.sleepUpToMillis(500);
-      steps.add(heal);
+    RoundStep restart = rejoinWithSyscallFault(heals, node);
+    boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
+    while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
+      restart = rejoinWithSyscallFault(List.of(restart), node);
     }
+    steps.add(restart);
   }
 
   /** Returns the step that heals the system call fault. */
@@ -234,19 +189,6 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
             && !steps.hasUntested(filter)
             && steps.percentChance(PREFER_PARTITION_PERCENT);
     return steps.inject(prefersPartition ? PARTITION : filter, nodes);
-  }
-
-  private MaintenanceRound maintenance() {
-    return new MaintenanceRound(targets, steps);
-  }
-
-  private boolean damagesData(FaultType type) {
-    return type == BuiltInFaultType.WIPE_RESTART
-        || (hasSnapshots() && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type));
-  }
-
-  private boolean hasSnapshots() {
-    return targets.view().events().containsKey(Kind.SNAPSHOT);
   }
 
   private String successor() {

@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,8 @@ import minos.fault.NodeChange;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An aimed round")
 class AimedRoundTest {
@@ -34,6 +37,21 @@ class AimedRoundTest {
             "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
                 + " stop-partition"),
         samples("partition,error-at-call", 3, AimedRound::failWrite));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"disk-flip-log", "disk-truncate-snapshot", "wipe-restart"})
+  void damages_a_holder_while_the_leader_and_a_follower_that_lags_are_cut_off(String damage) {
+    for (String round : samples("partition," + damage, 3, AimedRound::damageHolder)) {
+      assertTrue(round.startsWith("partition follower, partition leader, " + damage), round);
+    }
+  }
+
+  @Test
+  void damages_a_file_also_without_partitions() {
+    for (String round : samples("disk-flip-log", 3, AimedRound::damageHolder)) {
+      assertTrue(round.matches("disk-flip-log \\w+, [\\w-]+"), round);
+    }
   }
 
   @Test

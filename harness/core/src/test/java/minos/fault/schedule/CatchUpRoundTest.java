@@ -54,7 +54,7 @@ class CatchUpRoundTest {
         nodes,
         (targets, steps) -> {
           CatchUpRound round = new CatchUpRound(targets, steps);
-          return round.isPossible() ? round.draw(/* lagNanos= */ 0) : List.of();
+          return round.isPossible() ? round.draw() : List.of();
         });
   }
 }

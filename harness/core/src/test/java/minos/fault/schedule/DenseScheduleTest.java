@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import minos.cluster.Capability;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.cluster.capability.StoreVariants;
@@ -84,7 +84,8 @@ class DenseScheduleTest {
                           new OpeningCoverage(
                               steps.stream().anyMatch(Next.Begin.class::isInstance), 0),
                           Map.of(),
-                          Set.of())))
+                          Set.of()),
+                      FaultBounds.NONE))
               .next(now);
       steps.add(next);
       switch (next) {
@@ -333,24 +334,21 @@ class DenseScheduleTest {
   }
 
   @Test
-  void keeps_a_follower_away_under_ballast_for_ever_longer() {
-    List<Next> steps =
-        steps(
-            "kill",
-            3,
-            250 * MILLISECOND,
-            1,
-            Map.of(Kind.BALLAST, new StoreView.SeenEvent("", 0, 0)));
-    Set<Long> waits = new HashSet<>();
-    long before = 0;
-    for (Next step : steps) {
-      if (step instanceof Next.WaitForTime wait) {
-        waits.add((wait.untilNanos() - before) / 1_000_000_000);
-        before = wait.untilNanos();
-      }
-    }
+  void keeps_a_follower_away_for_seconds_only_under_ballast() {
+    var ballast = Map.of(Kind.BALLAST, new StoreView.SeenEvent("", 0, 0));
 
-    assertTrue(waits.stream().anyMatch(seconds -> seconds >= 8), waits::toString);
+    assertTrue(longestAbsenceNanos(ballast) > 6_000 * MILLISECOND);
+    assertTrue(longestAbsenceNanos(Map.of()) <= 300 * MILLISECOND);
+  }
+
+  private static long longestAbsenceNanos(Map<Kind, StoreView.SeenEvent> events) {
+    StoreView slow = RoundSamples.view(3, events, 10_000 * MILLISECOND);
+    return RoundSamples.draw(
+            "kill", slow, (targets, steps) -> new SuccessionRound(targets, steps).draw())
+        .flatMap(List::stream)
+        .mapToLong(step -> step instanceof RoundStep.Sleep(long nanos) ? nanos : 0)
+        .max()
+        .orElseThrow();
   }
 
   @Test

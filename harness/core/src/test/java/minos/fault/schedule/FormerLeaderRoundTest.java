@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.LongStream;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
@@ -62,6 +63,7 @@ class FormerLeaderRoundTest {
         Map.of(),
         List.of(),
         /* failoverNanos= */ 1,
-        StoreView.TestCoverage.EMPTY);
+        StoreView.TestCoverage.EMPTY,
+        FaultBounds.NONE);
   }
 }

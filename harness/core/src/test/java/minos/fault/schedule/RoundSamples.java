@@ -8,8 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
+import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -26,21 +29,28 @@ final class RoundSamples {
 
   /** Example: {@code partition leader, stop-partition}. The leader is n1. */
   static Set<String> describe(String faults, int nodes, Round round) {
-    StoreView view =
-        new StoreView(
-            Roles.singleRole(Deployment.nodeNames(nodes)),
-            Optional.of("n1"),
-            Map.of(),
-            List.of(),
-            1,
-            StoreView.TestCoverage.EMPTY);
+    StoreView view = view(nodes, /* events= */ Map.of(), /* failoverNanos= */ 1);
+    return draw(faults, view, round).map(steps -> describeSteps(steps, view)).collect(toSet());
+  }
+
+  static StoreView view(
+      int nodes, Map<StoreEvent.Kind, StoreView.SeenEvent> events, long failoverNanos) {
+    return new StoreView(
+        Roles.singleRole(Deployment.nodeNames(nodes)),
+        Optional.of("n1"),
+        events,
+        List.of(),
+        failoverNanos,
+        StoreView.TestCoverage.EMPTY,
+        FaultBounds.NONE);
+  }
+
+  static Stream<List<RoundStep>> draw(String faults, StoreView view, Round round) {
     List<Fault> selected =
-        NamedFaults.parse(faults, new FaultSupport(nodes, Map.of())).stream()
+        NamedFaults.parse(faults, new FaultSupport(view.roles().nodeCount(), Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
             .toList();
-    return LongStream.range(0, 50)
-        .mapToObj(seed -> describeSteps(draw(round, selected, view, new Seed(seed)), view))
-        .collect(toSet());
+    return LongStream.range(0, 50).mapToObj(seed -> draw(round, selected, view, new Seed(seed)));
   }
 
   private static List<RoundStep> draw(
@@ -56,7 +66,7 @@ final class RoundSamples {
     for (RoundStep step : steps) {
       if (step instanceof RoundStep.Inject inject) {
         Fault fault = inject.faultFactory().apply(view, 1L);
-        String role = fault.label().endsWith("-n1") ? " leader" : " follower";
+        String role = fault.label().matches(".*-(n1|leader)") ? " leader" : " follower";
         actions.add((fault.isArmed() ? "armed " : "") + fault.type().label() + role);
       } else if (step instanceof RoundStep.Perform heal) {
         actions.add(heal.action().family().healOperation());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.Fault;
@@ -53,7 +54,8 @@ class RoundScheduleTest {
             Map.of(event, new StoreView.SeenEvent("", eventNanos, eventNanos)),
             List.of(),
             1,
-            StoreView.TestCoverage.EMPTY);
+            StoreView.TestCoverage.EMPTY,
+            FaultBounds.NONE);
     Fault fault = Fault.byLabel("kill-n1").orElseThrow();
     RoundStep inject = new RoundStep.Inject((any, electionNanos) -> fault, /* awaited= */ true);
     FaultSchedule schedule =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
@@ -100,7 +101,8 @@ class ScenarioTest {
               Map.of(StoreEvent.Kind.WRITE, new StoreView.SeenEvent(leader, nanos, nanos)),
               List.of(),
               SECOND,
-              StoreView.TestCoverage.EMPTY);
+              StoreView.TestCoverage.EMPTY,
+              FaultBounds.NONE);
       FaultSchedule.Next next = schedule.withView(view).next(nanos);
       if (next instanceof FaultSchedule.Next.WaitForTime(long until, FaultSchedule rest)) {
         nanos = until;

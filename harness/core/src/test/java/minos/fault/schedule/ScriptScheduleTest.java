@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
@@ -49,7 +50,8 @@ class ScriptScheduleTest {
                 Map.of(Kind.LEADER, new StoreView.SeenEvent("n1", electedNanos, electedNanos)),
                 List.of(),
                 SECOND,
-                StoreView.TestCoverage.EMPTY))
+                StoreView.TestCoverage.EMPTY,
+                FaultBounds.NONE))
         .next(nanos);
   }
 
@@ -63,7 +65,13 @@ class ScriptScheduleTest {
     var coverage = new StoreView.TestCoverage(untested, OpeningCoverage.NONE, Map.of(), Set.of());
     var view =
         new StoreView(
-            Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), SECOND, coverage);
+            Roles.singleRole(List.of()),
+            Optional.empty(),
+            Map.of(),
+            List.of(),
+            SECOND,
+            coverage,
+            FaultBounds.NONE);
     var script = new FaultScript("test", first.script().entries(), repeats);
 
     var afterRound =

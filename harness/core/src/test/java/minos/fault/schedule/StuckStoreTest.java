@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
@@ -118,7 +119,8 @@ class StuckStoreTest {
             List.of(unhealed),
             SECOND,
             new StoreView.TestCoverage(
-                KINDS, OpeningCoverage.NONE.withPowerLossOfAllNodes(), Map.of(), Set.of()));
+                KINDS, OpeningCoverage.NONE.withPowerLossOfAllNodes(), Map.of(), Set.of()),
+            FaultBounds.NONE);
     return new RoundSchedule(
         dense.rounds(),
         dense.electionTime(),

@@ -16,14 +16,13 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
-import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.Situation;
-import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
 import minos.fault.schedule.SuccessionPlan.RejoinPoint;
 import minos.generate.Seed;
@@ -80,7 +79,7 @@ class SuccessionRoundTest {
         draw(
             "kill",
             nodes,
-            new SuccessionPlan(Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Map.of(), false))) {
+            new SuccessionPlan(Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Set.of(), false))) {
       if (step instanceof RoundStep.Inject inject) {
         injected.add(inject.faultFactory().apply(view(nodes), 1L));
         logs.away.addAll(injected.getLast().namedNodes());
@@ -103,12 +102,7 @@ class SuccessionRoundTest {
         draw(
             "partition,crash-at-call",
             3,
-            new SuccessionPlan(
-                Lag.DIFF,
-                Lag.DIFF,
-                false,
-                Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL),
-                false))) {
+            new SuccessionPlan(Lag.DIFF, Lag.DIFF, false, Set.of(RejoinPoint.CATCH_UP), false))) {
       if (step instanceof RoundStep.Inject inject) {
         actions.add(
             inject.faultFactory().apply(view(3), 1L).isArmed() && !inject.awaited()
@@ -128,11 +122,7 @@ class SuccessionRoundTest {
       int takeoverSeconds, boolean isSuccessorNeeded, boolean strikesAgain) {
     SuccessionPlan plan =
         new SuccessionPlan(
-            Lag.DIFF,
-            Lag.DIFF,
-            isSuccessorNeeded,
-            Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_SYSCALL),
-            false);
+            Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Set.of(RejoinPoint.CATCH_UP), false);
     StoreView view = view(3, takeoverSeconds * 1_000_000_000L);
 
     assertEquals(
@@ -140,20 +130,6 @@ class SuccessionRoundTest {
         LongStream.range(0, 20)
             .mapToObj(seed -> draw("kill,crash-at-call", view, plan, new Seed(seed)))
             .anyMatch(steps -> Collections.frequency(steps, new RoundStep.AwaitArmedFault()) > 1));
-  }
-
-  @Test
-  void may_empty_the_disk_of_the_successor() {
-    SuccessionPlan plan = new SuccessionPlan(Lag.DIFF, Lag.DIFF, false, Map.of(), false);
-
-    assertTrue(
-        LongStream.range(0, 40)
-            .mapToObj(seed -> draw("kill,wipe-restart", view(3), plan, new Seed(seed)))
-            .flatMap(List::stream)
-            .anyMatch(step ->
-                step instanceof RoundStep.Inject inject
-                    && inject.faultFactory().apply(view(3), 1L).type()
-                        == BuiltInFaultType.WIPE_RESTART));
   }
 
   @Test
@@ -181,7 +157,8 @@ class SuccessionRoundTest {
         Map.of(),
         List.of(),
         takeoverNanos,
-        StoreView.TestCoverage.EMPTY);
+        StoreView.TestCoverage.EMPTY,
+        FaultBounds.NONE);
   }
 
   private static List<RoundStep> draw(String faults, int nodes, SuccessionPlan plan) {
@@ -197,6 +174,6 @@ class SuccessionRoundTest {
     DenseTargets targets = new DenseTargets(view.roles(), selected, view, seed);
     DenseFaults types =
         new DenseFaults(selected.stream().map(Fault::type).distinct().toList(), List.of(), seed);
-    return new SuccessionRound(targets, new RoundBuilder(types, targets, 0, seed)).draw(plan, 1);
+    return new SuccessionRound(targets, new RoundBuilder(types, targets, 0, seed)).follow(plan);
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
+import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The choice of dense rounds")
-class DenseRoundChooserTest {
+class RoundKindTest {
   private static final int ROUNDS = 301;
   private static final Duration FAST = Duration.ofSeconds(2);
   private static final Duration SLOW = Duration.ofSeconds(10);
@@ -79,9 +80,7 @@ class DenseRoundChooserTest {
         kinds("kill,power-loss,stop").stream().flatMap(kind -> kind.faults().stream()).toList();
     int count = 0;
     for (int seed = 0; seed < ROUNDS; seed++) {
-      DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(seed));
-      PastRounds after =
-          new DenseRoundChooser(targets, past, /* elapsedNanos= */ 0).choose().past();
+      PastRounds after = afterRound(past, selected, view, seed);
       count += stopTries(after) - stopTries(past);
     }
     return count;
@@ -98,7 +97,8 @@ class DenseRoundChooserTest {
         Map.of(),
         List.of(),
         failover.toNanos(),
-        coverage);
+        coverage,
+        FaultBounds.NONE);
   }
 
   private static List<NamedFaults> kinds(String names) {
@@ -119,9 +119,18 @@ class DenseRoundChooserTest {
             .toList();
     PastRounds past = PastRounds.NONE;
     for (int round = 0; round < rounds; round++) {
-      DenseTargets targets = new DenseTargets(view.roles(), selected, view, new Seed(round));
-      past = new DenseRoundChooser(targets, past, /* elapsedNanos= */ 0).choose().past();
+      past = afterRound(past, selected, view, round);
     }
     return past;
+  }
+
+  private static PastRounds afterRound(
+      PastRounds past, List<Fault> selected, StoreView view, int seed) {
+    Rounds later =
+        new DenseRounds(selected, view.roles(), new Seed(seed), past)
+            .draw(view, RoundPosition.atStartOf(List.of()), /* nanos= */ 0)
+            .orElseThrow()
+            .laterRounds();
+    return ((DenseRounds) later).past();
   }
 }
