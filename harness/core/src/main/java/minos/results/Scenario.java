@@ -10,7 +10,6 @@ import minos.cluster.Deployment;
 import minos.cluster.PowerLossRule;
 import minos.fault.FaultGroups;
 import minos.fault.schedule.FaultScript;
-import minos.fault.schedule.ScriptText;
 import minos.json.JsonTrees;
 import minos.run.ClientPlan;
 import minos.run.RunDescription;

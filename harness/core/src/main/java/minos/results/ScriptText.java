@@ -1,4 +1,4 @@
-package minos.fault.schedule;
+package minos.results;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +16,7 @@ import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultValue;
 import minos.fault.NodeChange;
+import minos.fault.schedule.FaultScript;
 import minos.time.Durations;
 
 /** Describes a fault script in words, and says which nodes were leader or follower. */
