@@ -27,6 +27,9 @@ final class BallastReadBack implements AutoCloseable {
    */
   private static final long FOLLOWER_TIMEOUT_NANOS = 300_000_000;
 
+  /** A node that stops answering gets this part of the timeout, once another has returned all. */
+  private static final int FORMER_LEADER_TIMEOUT_DIVISOR = 10;
+
   private final BallastLoad.LoadContext context;
   private final BallastLedger ledger;
   private final List<BallastViolation> violations;
@@ -117,6 +120,7 @@ final class BallastReadBack implements AutoCloseable {
       if (shouldRetry(/* wasStaleAnswer= */ isOk)) {
         return ReadBackLoop.Decision.RETRY;
       }
+      isCutShort = hasEverAnswered && !isOk;
       violation.ifPresent(
           it -> violations.add(it.withRemark("It did not catch up after the healing.")));
       return ReadBackLoop.Decision.GIVE_UP;
@@ -138,8 +142,16 @@ final class BallastReadBack implements AutoCloseable {
       if (!wasStaleAnswer && hasUnreadKeys) {
         return elapsedNanos() - lastReadAtAnyNodeNanos < timeoutNanos;
       }
-      return elapsedNanos() - lastReadAtThisNodeNanos
-          < (hasEverAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
+      return elapsedNanos() - lastReadAtThisNodeNanos < nodeTimeoutNanos();
+    }
+
+    /** If only the leader serves reads, one that was replaced meanwhile never answers again. */
+    private long nodeTimeoutNanos() {
+      if (!hasEverAnswered) {
+        return FOLLOWER_TIMEOUT_NANOS;
+      }
+      boolean mayBeFormerLeader = context.plan().forbidsStaleReads() && !fullyReadNodes().isEmpty();
+      return mayBeFormerLeader ? timeoutNanos / FORMER_LEADER_TIMEOUT_DIVISOR : timeoutNanos;
     }
   }
 

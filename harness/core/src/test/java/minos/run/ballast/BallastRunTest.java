@@ -161,6 +161,29 @@ class BallastRunTest {
     assertEquals(5 - fullyReadNodes, ballast.cutShortAt().size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 3, 10", "false, 30, 40"})
+  void waits_long_for_a_node_that_stops_answering_only_if_it_may_lag(
+      boolean readsAreCurrent, int secondsMin, int secondsMax) {
+    readBackAtEachNode();
+    long loadEndNanos = run.time.nanos() + run.length.toNanos();
+    run.system.distortion =
+        (op, done) ->
+            isBallast(op)
+                    && run.time.nanos() > loadEndNanos
+                    && "n2".equals(op.extra().get(Client.CONTINUE_AT))
+                ? new Completion(Op.Type.FAIL, null, Map.of("error", "not the leader"))
+                : done;
+
+    BackgroundResults.Ballast ballast =
+        result(readsAreCurrent, StateRequest.NONE).operations().coverage().background().ballast();
+
+    long seconds = Duration.ofNanos(run.time.nanos() - loadEndNanos).toSeconds();
+    assertTrue(seconds >= secondsMin && seconds < secondsMax, seconds + " s");
+    assertEquals(List.of("n1", "n3", "n4", "n5"), ballast.readBackAt());
+    assertEquals(List.of("n2"), ballast.cutShortAt());
+  }
+
   @Test
   void does_not_overwrite_what_was_acknowledged_just_before_a_fault() {
     List<Op> changes = new ArrayList<>();
