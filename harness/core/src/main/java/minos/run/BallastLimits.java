@@ -2,6 +2,7 @@ package minos.run;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import minos.generate.Seed;
 
 /**
  * A store's limits for ballast (background writes outside the history).
@@ -19,6 +20,9 @@ public record BallastLimits(
   private static final long KB = 1 << 10;
   private static final long MB = 1 << 20;
 
+  private static final int ORDINARY_VALUE_BYTES_MAX = 16 << 10;
+  private static final int LARGE_VALUES_ONE_IN = 4;
+
   public static final BallastLimits NOT_REQUESTED =
       new BallastLimits(OptionalInt.empty(), /* supportsDeletes= */ false, Optional.empty());
 
@@ -33,6 +37,19 @@ public record BallastLimits(
   public static BallastLimits unsupported(String reason) {
     return new BallastLimits(
         OptionalInt.empty(), /* supportsDeletes= */ false, Optional.of(reason));
+  }
+
+  /**
+   * The limits for a run of a suite after the first. Only some get large values: a small store
+   * copies them into every snapshot, which takes the processor from faults and other writes.
+   */
+  public BallastLimits forLaterRun(Seed seed) {
+    boolean keepsLargeValues =
+        suspectsCorruption || seed.child("large values").below(LARGE_VALUES_ONE_IN) == 0;
+    return keepsLargeValues || valueBytes.orElse(0) <= ORDINARY_VALUE_BYTES_MAX
+        ? this
+        : new BallastLimits(
+            OptionalInt.of(ORDINARY_VALUE_BYTES_MAX), supportsDeletes, reductionReason);
   }
 
   /** Formats {@code 16 bytes}, {@code 128 KB} or {@code 1 MB}, rounded down. */
