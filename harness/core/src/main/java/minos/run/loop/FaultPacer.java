@@ -68,6 +68,7 @@ final class FaultPacer {
   private long delayNanos;
   private long stepWaitedNanos;
   private int repeatCount;
+  private boolean isInOvertime;
 
   private Optional<RoundStart> latestRound = Optional.empty();
 
@@ -218,9 +219,16 @@ final class FaultPacer {
    * @param plannedNanos when the load should end
    */
   boolean hasPendingFaults(long plannedNanos) {
+    if (!isInOvertime && plan.faults().isDense()) {
+      // What other runs have tested counts from now on, not only from the schedule's next step.
+      isInOvertime = true;
+      schedule = schedule.withView(view(plannedNanos));
+    }
+    // The dense schedule knows itself whether clients have noticed a fault.
+    boolean isTimed = plan.faults().script().isEmpty() && !plan.faults().isDense();
     return schedule.hasPendingFaults()
         || mustRepeatRound()
-        || (plan.faults().script().isEmpty() && hasLateFault(plannedNanos + delayNanos));
+        || (isTimed && hasLateFault(plannedNanos + delayNanos));
   }
 
   /**
