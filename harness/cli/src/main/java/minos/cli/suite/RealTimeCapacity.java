@@ -19,8 +19,8 @@ final class RealTimeCapacity {
   private static final double CPU_LOAD_MAX = 0.7;
 
   /**
-   * Replaces {@link #CPU_LOAD_MAX} once there are more clusters than processors. Each cluster is
-   * then known to need only part of a processor, so the next one needs less room.
+   * Replaces {@link #CPU_LOAD_MAX} for a store that starts quickly. Its ballast uses what is free,
+   * and yields it to the next cluster. Beyond this, further clusters only cost writes.
    */
   private static final double LIGHT_CLUSTERS_CPU_LOAD_MAX = 0.85;
 
@@ -92,7 +92,7 @@ final class RealTimeCapacity {
     // A sample is meaningless if a cluster was starting during it.
     boolean isSampleUsable = isSteady && wasSteadyAtLastSample && load >= 0;
     // Other work yields to servers that mostly sleep, so even a busy machine gets a second run.
-    boolean hasCpu = load < cpuLoadMax(running) || (running == 1 && processors() > 1);
+    boolean hasCpu = load < cpuLoadMax() || (running == 1 && processors() > 1);
     boolean hasCapacity = canShare && isSampleUsable && hasCpu && running < runsMax();
     lastSampleNanos = clock.getAsLong();
     // A case admitted now will be starting during the next sample, which makes that unusable.
@@ -120,8 +120,8 @@ final class RealTimeCapacity {
     }
   }
 
-  private static double cpuLoadMax(int running) {
-    return running > processors() ? LIGHT_CLUSTERS_CPU_LOAD_MAX : CPU_LOAD_MAX;
+  private double cpuLoadMax() {
+    return hasStartedQuickly ? LIGHT_CLUSTERS_CPU_LOAD_MAX : CPU_LOAD_MAX;
   }
 
   private int runsMax() {

@@ -92,16 +92,14 @@ class RealTimeCapacityTest {
   }
 
   @Test
-  void grows_under_a_higher_load_once_there_are_more_clusters_than_processors() {
+  void grows_under_a_higher_load_if_the_store_starts_quickly() {
     int processors = Runtime.getRuntime().availableProcessors();
     assumeTrue(processors > 1, "one processor never gets a third cluster");
 
-    busy = 0.8;
-    assertFalse(admitsOneMoreThan(processors));
-    assertTrue(admitsOneMoreThan(processors + 1));
     busy = 0.9;
-    now += 120 * SECOND;
-    assertFalse(admitsOneMoreThan(processors + 1));
+    assertFalse(admitsOneMoreThan(processors));
+    busy = 0.8;
+    assertTrue(admitsOneMoreThan(processors));
   }
 
   private boolean admitsOneMoreThan(int running) {
