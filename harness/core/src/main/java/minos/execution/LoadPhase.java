@@ -18,7 +18,6 @@ import minos.fault.FaultRecord;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
-import minos.generate.Seed;
 import minos.history.Op;
 import minos.log.MinosLog;
 import minos.outcome.Finding;
@@ -29,7 +28,6 @@ import minos.results.RunInfo;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
 import minos.run.DescribedStore;
-import minos.run.FaultSelection;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.StoreMemory;
@@ -119,11 +117,8 @@ final class LoadPhase {
     Optional<BallastLimits> knownLimits =
         isBallastOff ? Optional.of(requested) : storeMemory.ballastLimits(setup);
     if (knownLimits.isPresent()) {
-      BallastLimits limits =
-          mayVaryBallast(requested)
-              ? knownLimits.get().forLaterRun(new Seed(request.test().seed()))
-              : knownLimits.get();
-      return new BallastProbe.Result(limits, /* mayHaveBrokenStore= */ false);
+      return new BallastProbe.Result(
+          knownLimits.get().forLaterRun(request.test()), /* mayHaveBrokenStore= */ false);
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.runnableTest().plan(cluster), () -> stopRequested);
@@ -132,14 +127,6 @@ final class LoadPhase {
       storeMemory.addBallastLimits(setup, probed.limits());
     }
     return probed;
-  }
-
-  /** A replay needs what its run had, and a size that the user chose holds for every run. */
-  private boolean mayVaryBallast(BallastLimits requested) {
-    FaultSelection faults = request.test().faults();
-    return faults.timing().isDense()
-        && faults.script().isEmpty()
-        && requested.valueBytes().orElse(0) == BallastLimits.DEFAULT_VALUE_SIZE.bytes();
   }
 
   /** Runs the load on a cluster, and writes the history to the sink. */

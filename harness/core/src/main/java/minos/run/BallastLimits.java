@@ -43,9 +43,16 @@ public record BallastLimits(
    * The limits for a run of a suite after the first. Only some get large values: a small store
    * copies them into every snapshot, which takes the processor from faults and other writes.
    */
-  public BallastLimits forLaterRun(Seed seed) {
+  public BallastLimits forLaterRun(Test test) {
+    // A replay needs what its run had, and a size that the user chose holds for every run.
+    boolean mayVary =
+        test.faults().timing().isDense()
+            && test.faults().script().isEmpty()
+            && test.clients().settings().ballastBytes().orElse(0) == DEFAULT_VALUE_SIZE.bytes();
     boolean keepsLargeValues =
-        suspectsCorruption || seed.child("large values").below(LARGE_VALUES_ONE_IN) == 0;
+        !mayVary
+            || suspectsCorruption
+            || new Seed(test.seed()).child("large values").below(LARGE_VALUES_ONE_IN) == 0;
     return keepsLargeValues || valueBytes.orElse(0) <= ORDINARY_VALUE_BYTES_MAX
         ? this
         : new BallastLimits(

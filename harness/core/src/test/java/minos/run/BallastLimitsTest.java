@@ -4,12 +4,18 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
-import minos.generate.Seed;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.FaultTiming;
+import minos.fault.schedule.SchedulePattern;
+import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -19,22 +25,34 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class BallastLimitsTest {
   private static final int MB = 1 << 20;
+  private static final FaultSelection DENSE = faults(SchedulePattern.DENSE);
 
-  private static Map<Integer, Long> runsBySize(int bytes, boolean suspectsCorruption) {
-    var limits =
-        new BallastLimits(
-            OptionalInt.of(bytes),
-            /* supportsDeletes= */ true,
-            Optional.empty(),
-            suspectsCorruption);
+  private static FaultSelection faults(SchedulePattern pattern) {
+    return new FaultSelection(
+        List.of("kill"),
+        /* script= */ Optional.empty(),
+        new FaultTiming(pattern, Optional.empty()));
+  }
+
+  private static BallastLimits accepting(int bytes) {
+    return new BallastLimits(OptionalInt.of(bytes), /* supportsDeletes= */ true, Optional.empty());
+  }
+
+  private static Map<Integer, Long> runsBySize(
+      BallastLimits limits, FaultSelection faults, String setting) {
+    ClientPlan clients =
+        SampleRun.TEST
+            .clients()
+            .with(new WorkloadSettings(Map.of(WorkloadSettings.BALLAST, setting)));
     return LongStream.range(0, 400)
-        .mapToObj(seed -> limits.forLaterRun(new Seed(seed)).valueBytes().orElseThrow())
-        .collect(groupingBy(size -> size, counting()));
+        .mapToObj(
+            seed -> limits.forLaterRun(SampleRun.TEST.with(clients).with(faults).withSeed(seed)))
+        .collect(groupingBy(it -> it.valueBytes().orElseThrow(), counting()));
   }
 
   @Test
   void has_large_values_in_a_quarter_of_them() {
-    Map<Integer, Long> runs = runsBySize(MB, /* suspectsCorruption= */ false);
+    Map<Integer, Long> runs = runsBySize(accepting(MB), DENSE, "1m");
 
     assertEquals(Set.of(16 << 10, MB), runs.keySet());
     assertEquals(100, runs.getOrDefault(MB, 0L), 25);
@@ -42,11 +60,38 @@ class BallastLimitsTest {
 
   @Test
   void always_has_a_size_that_came_back_damaged() {
-    assertEquals(Map.of(MB, 400L), runsBySize(MB, /* suspectsCorruption= */ true));
+    var damaged =
+        new BallastLimits(
+            OptionalInt.of(MB),
+            /* supportsDeletes= */ true,
+            Optional.empty(),
+            /* suspectsCorruption= */ true);
+
+    assertEquals(Map.of(MB, 400L), runsBySize(damaged, DENSE, "1m"));
+  }
+
+  @Test
+  void always_has_the_size_that_the_user_chose() {
+    assertEquals(Map.of(64 << 10, 400L), runsBySize(accepting(64 << 10), DENSE, "64k"));
+    assertEquals(Map.of(MB, 400L), runsBySize(accepting(MB), faults(SchedulePattern.TURNS), "1m"));
+  }
+
+  @Test
+  void has_large_values_in_every_replay() {
+    var kill =
+        new FaultScript.Entry(
+            Fault.byLabel("kill-one").orElseThrow(), 0, OptionalLong.empty(), Optional.empty());
+    FaultSelection replay =
+        new FaultSelection(
+            DENSE.names(),
+            Optional.of(new FaultScript("faults.json", List.of(kill))),
+            DENSE.timing());
+
+    assertEquals(Map.of(MB, 400L), runsBySize(accepting(MB), replay, "1m"));
   }
 
   @Test
   void stays_within_what_the_store_accepts() {
-    assertEquals(Map.of(32, 400L), runsBySize(32, /* suspectsCorruption= */ false));
+    assertEquals(Map.of(32, 400L), runsBySize(accepting(32), DENSE, "1m"));
   }
 }

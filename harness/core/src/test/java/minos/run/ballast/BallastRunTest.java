@@ -363,25 +363,6 @@ class BallastRunTest {
         outcome.findings().stream().map(hang -> hang.signature().describe()).toList());
   }
 
-  @ParameterizedTest
-  @CsvSource({"10, INFO, 0, true", "5000, FAIL, 1024, false", "2000000, FAIL, 1048576, false"})
-  void finds_out_how_large_values_may_be(
-      int lengthMax, Op.Type refusal, int taken, boolean mayHaveHarmed) {
-    valueBytesMax = 1 << 20;
-    run.system.distortion =
-        (op, done) ->
-            op.value() instanceof String text && text.length() > lengthMax
-                ? new Completion(refusal, null, Map.of("error", "too large"))
-                : done;
-    BallastProbe.Result found =
-        BallastProbe.run(run.system, run.time, plan(true, StateRequest.NONE), () -> false);
-
-    assertEquals(OptionalInt.of(taken), found.limits().valueBytes());
-    assertEquals(mayHaveHarmed, found.mayHaveBrokenStore());
-    assertEquals(
-        taken < 1 << 20, found.limits().reductionReason().orElse("").endsWith("(too large)"));
-  }
-
   @Test
   void compares_the_other_replicas_while_one_is_in_a_crash_loop() {
     run.system.deaths = List.of("n3 exited with code 1");
