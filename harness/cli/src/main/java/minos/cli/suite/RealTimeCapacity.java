@@ -33,6 +33,9 @@ final class RealTimeCapacity {
    */
   private static final int SLOW_START_SAMPLES = 5;
 
+  /** A starting cluster that uses fewer processors than this is waiting. */
+  private static final double WORKING_PROCESSORS_MIN = 0.8;
+
   /** After this time, other work may have begun on the machine, so the room is measured again. */
   private static final long ROOM_LIFETIME_NANOS = 120_000_000_000L;
 
@@ -88,7 +91,7 @@ final class RealTimeCapacity {
     }
     double load = cpuLoad.getAsDouble();
     saturation.addSample(load, clock.getAsLong() - lastSampleNanos, running);
-    trackStartupTime(isSteady);
+    trackStartupTime(isSteady, load);
     // A sample is meaningless if a cluster was starting during it.
     boolean isSampleUsable = isSteady && wasSteadyAtLastSample && load >= 0;
     // Other work yields to servers that mostly sleep, so even a busy machine gets a second run.
@@ -112,10 +115,14 @@ final class RealTimeCapacity {
         && clock.getAsLong() - room.measuredNanos() < ROOM_LIFETIME_NANOS;
   }
 
-  private void trackStartupTime(boolean hasStarted) {
+  /**
+   * Mere waiting does not make a start slow. For example, it takes Minos seconds to learn that a
+   * server never reads its clock.
+   */
+  private void trackStartupTime(boolean hasStarted, double load) {
     if (hasStarted) {
       hasStartedQuickly |= samplesDuringStartup < SLOW_START_SAMPLES;
-    } else {
+    } else if (load < 0 || load * processors() >= WORKING_PROCESSORS_MIN) {
       samplesDuringStartup++;
     }
   }

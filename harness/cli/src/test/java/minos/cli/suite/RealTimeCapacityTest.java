@@ -82,11 +82,13 @@ class RealTimeCapacityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "8, false"})
+  @CsvSource({"2, 1, true", "8, 1, false", "8, 0.01, true"})
   void exceeds_the_processors_only_for_a_store_that_starts_quickly(
-      int startSeconds, boolean exceeds) {
+      int startSeconds, double startLoad, boolean exceeds) {
     int processors = Runtime.getRuntime().availableProcessors();
+    busy = startLoad;
     answers(startSeconds, 1, /* isSteady= */ false, /* canShare= */ true);
+    busy = 0.2;
 
     assertEquals(exceeds, admitsOneMoreThan(processors));
   }
