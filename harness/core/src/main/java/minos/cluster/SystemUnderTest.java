@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import minos.cluster.capability.ClientRouting;
 import minos.cluster.capability.PlantableFlaws;
 import minos.cluster.capability.StoreVariants;
@@ -311,6 +312,14 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     public Setup telling(StartProgress listener) {
       return new Setup(
           run, deployment, seed, workload, needs, watched, keep, logs, listener, settings);
+    }
+
+    /** A copy that prepares none of these capabilities. */
+    public Setup notNeeding(Set<Capability> capabilities) {
+      Set<Capability> rest = new TreeSet<>(needs);
+      rest.removeAll(capabilities);
+      return new Setup(
+          run, deployment, seed, workload, rest, watched, keep, logs, progress, settings);
     }
 
     /** Whether the faults of the run need any of these capabilities. */

@@ -58,6 +58,10 @@ final class LoadPhase {
   private final RunListener listener;
   private final SecretMasker masker;
   private final StoreMemory storeMemory;
+
+  /** What earlier runs found the servers to lack; this run's cluster does not prepare it. */
+  private final Map<Capability, String> knownLacks;
+
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopRequested;
 
@@ -78,8 +82,13 @@ final class LoadPhase {
     }
   }
 
-  LoadPhase(RunRequest request, RunListener listener, StoreMemory storeMemory) {
+  LoadPhase(
+      RunRequest request,
+      RunListener listener,
+      StoreMemory storeMemory,
+      Map<Capability, String> knownLacks) {
     this.storeMemory = storeMemory;
+    this.knownLacks = knownLacks;
     this.request = request;
     this.listener = listener;
     this.masker = new SecretMasker(request.system().secrets());
@@ -91,18 +100,15 @@ final class LoadPhase {
     runner.ifPresent(Runner::stop);
   }
 
-  /**
-   * Throws if the running servers do not support a fault that the user requested.
-   *
-   * @param missingCapabilities what the cluster cannot do, each with the reason
-   */
-  void requireFaultSupport(Map<Capability, String> missingCapabilities) throws ClusterFailed {
-    if (!missingCapabilities.isEmpty()) {
-      request
-          .test()
-          .faults()
-          .requireInjectable(request.runnableTest().faultSupport(missingCapabilities));
+  /** Throws if the running servers do not support a fault that the user requested. */
+  void requireFaultSupport(Cluster cluster) throws ClusterFailed {
+    if (!cluster.lacks().isEmpty() || !knownLacks.isEmpty()) {
+      request.test().faults().requireInjectable(faultSupport(cluster));
     }
+  }
+
+  private FaultSupport faultSupport(Cluster cluster) {
+    return request.runnableTest().faultSupport(knownLacks).without(cluster.lacks());
   }
 
   /** Tests what ballast (background writes) the store accepts, or reuses an earlier result. */
@@ -120,8 +126,8 @@ final class LoadPhase {
       return new BallastProbe.Result(
           knownLimits.get().forLaterRun(request.test()), /* mayHaveBrokenStore= */ false);
     }
-    BallastProbe.Result probed =
-        BallastProbe.run(cluster, time, request.runnableTest().plan(cluster), () -> stopRequested);
+    RunPlan plan = request.runnableTest().plan(faultSupport(cluster));
+    BallastProbe.Result probed = BallastProbe.run(cluster, time, plan, () -> stopRequested);
     // Cache only if a write succeeded. If none did, the store may just have been slow to start.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       storeMemory.addBallastLimits(setup, probed.limits());
@@ -145,10 +151,10 @@ final class LoadPhase {
     // logs of its nodes are not read.
     RunInfo startedInfo = info;
     try {
-      FaultSupport support = request.runnableTest().faultSupport(cluster.lacks());
+      FaultSupport support = faultSupport(cluster);
       warnOfUnknownLeader(test.faults().scheduledKinds(support));
       RunPlan plan =
-          request.runnableTest().plan(cluster).withStoreState(ballast, storeMemory, test);
+          request.runnableTest().plan(support).withStoreState(ballast, storeMemory, test);
       NotTestedFinder notTestedFinder = new NotTestedFinder(request.runnableTest(), support, plan);
       NotTestedText.sentences(notTestedFinder.requiredButImpossible())
           .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.Verdict;
+import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -49,6 +50,7 @@ public final class RunExecution {
   private final CheckPhase checkPhase;
   private final SecretMasker masker;
   private final StoreMemory storeMemory;
+  private final Map<Capability, String> knownLacks;
   private volatile Optional<Cluster> runningCluster = Optional.empty();
   private volatile Optional<Time> eventLoop = Optional.empty();
 
@@ -68,7 +70,8 @@ public final class RunExecution {
     this.storeMemory = request.test().isSimulated() ? new StoreMemory() : sharedMemory;
     this.request = request;
     this.listener = listener;
-    this.loadPhase = new LoadPhase(request, listener, storeMemory);
+    this.knownLacks = storeMemory.clocksOf(request.test().deployment()).knownLacks();
+    this.loadPhase = new LoadPhase(request, listener, storeMemory, knownLacks);
     this.checkPhase = new CheckPhase(request, listener);
     this.masker = new SecretMasker(request.system().secrets());
   }
@@ -263,7 +266,7 @@ public final class RunExecution {
     Cluster cluster = startCluster(folder, time);
     BallastProbe.Result probeResult;
     try {
-      loadPhase.requireFaultSupport(cluster.lacks());
+      loadPhase.requireFaultSupport(cluster);
       probeResult = loadPhase.probeBallast(cluster, time);
     } catch (ClusterFailed | RuntimeException e) {
       cluster.close();
@@ -297,10 +300,12 @@ public final class RunExecution {
         request
             .runnableTest()
             .setup(runName(folder), request.keepsCluster(), request.checksInvariants())
+            .notNeeding(knownLacks.keySet())
             .leavingLogsIn(folder.nodesFolder())
             .telling(listener);
     Cluster cluster = request.system().start(setup, time);
     runningCluster = Optional.of(cluster);
+    storeMemory.clocksOf(test.deployment()).addStart(setup.needs(), cluster.lacks());
     return cluster;
   }
 

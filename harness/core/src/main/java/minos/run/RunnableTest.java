@@ -65,7 +65,11 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
 
   /** The plan of a run on a started cluster. */
   public RunPlan plan(StoreFaults cluster) {
-    return RunPlan.of(test, workload, faultSupport(cluster.lacks()), system);
+    return plan(faultSupport(cluster.lacks()));
+  }
+
+  public RunPlan plan(FaultSupport support) {
+    return RunPlan.of(test, workload, support, system);
   }
 
   public Checker checker() {

@@ -37,6 +37,9 @@ public final class StoreMemory {
   private final Set<FaultType> injectedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
   private final Map<OpeningSetup, OpeningCoverage> openings = new ConcurrentHashMap<>();
+  private final Map<ServerSetup, ClockMemory> clocks = new ConcurrentHashMap<>();
+
+  private record ServerSetup(World world, String image, Map<String, String> variables) {}
 
   /**
    * An opening counts only for its own setup: durable registers prove nothing about queues, or
@@ -129,6 +132,11 @@ public final class StoreMemory {
   /** The openings that the store has survived with this test's deployment and workload. */
   OpeningCoverage openingCoverage(Test test) {
     return openings.getOrDefault(OpeningSetup.of(test), OpeningCoverage.NONE);
+  }
+
+  public ClockMemory clocksOf(Deployment deployment) {
+    var setup = new ServerSetup(deployment.world(), deployment.image(), deployment.variables());
+    return clocks.computeIfAbsent(setup, any -> new ClockMemory());
   }
 
   public Set<FaultType> testedTypes() {

@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import minos.cluster.Capability;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
@@ -75,6 +76,7 @@ public final class MapSystem implements Cluster {
   public boolean answersWhoLeads;
   public boolean isExtinct;
   public List<String> deaths = List.of();
+  public Map<Capability, String> lacks = Map.of();
   public Duration takeover = Cluster.USUAL_TAKEOVER;
   public Duration startTimeout = Duration.ZERO;
 
@@ -125,6 +127,11 @@ public final class MapSystem implements Cluster {
   @Override
   public Duration takeover() {
     return takeover;
+  }
+
+  @Override
+  public Map<Capability, String> lacks() {
+    return lacks;
   }
 
   @Override

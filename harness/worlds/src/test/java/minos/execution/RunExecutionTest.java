@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.Checker;
@@ -16,10 +17,12 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.check.online.LinearizabilityMonitor.Progress;
+import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.SystemUnderTest;
+import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.fault.schedule.FaultTiming;
 import minos.generate.Generator;
@@ -103,6 +106,23 @@ class RunExecutionTest {
     FinishedRun unused = running.getFirst().execute();
 
     assertEquals(Set.of(), memory.testedTypes());
+  }
+
+  @Test
+  void skips_a_test_of_the_clocks_that_failed_twice_and_still_says_why() {
+    List<Setup> setups = new ArrayList<>();
+    RunRequest request = request(FOR_EVER, World.PROCESS, new Clockless(setups), "clock-jump");
+    StoreMemory memory = new StoreMemory();
+
+    for (int run = 0; run < 3; run++) {
+      RunExecution execution = new RunExecution(request, RunListener.NONE, memory);
+      String message = assertThrows(ClusterFailed.class, execution::execute).getMessage();
+      assertTrue(message.contains("n1 reads no clock"), message);
+    }
+
+    assertEquals(
+        List.of(true, true, false),
+        setups.stream().map(setup -> setup.needsAny(Capability.CLOCK_WALL)).toList());
   }
 
   @Test
@@ -220,6 +240,39 @@ class RunExecutionTest {
     @Override
     public Cluster start(Setup setup, Time time) {
       return new MapSystem(time, 1);
+    }
+  }
+
+  /** A system that learns at its start, if it is asked, that its clock cannot be shifted. */
+  private record Clockless(List<Setup> setups) implements SystemUnderTest {
+    @Override
+    public String name() {
+      return "clockless";
+    }
+
+    @Override
+    public String summary() {
+      return "a map that never reads its clock";
+    }
+
+    @Override
+    public Set<World> worlds() {
+      return Set.of(World.PROCESS);
+    }
+
+    @Override
+    public Map<Capability, String> lacks(World world) {
+      return Map.of();
+    }
+
+    @Override
+    public Cluster start(Setup setup, Time time) {
+      setups.add(setup);
+      MapSystem cluster = new MapSystem(time, 1);
+      if (setup.needsAny(Capability.CLOCK_WALL)) {
+        cluster.lacks = Map.of(Capability.CLOCK_WALL, "n1 reads no clock");
+      }
+      return cluster;
     }
   }
 
