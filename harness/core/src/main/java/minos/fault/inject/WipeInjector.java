@@ -1,5 +1,6 @@
 package minos.fault.inject;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +14,15 @@ import minos.fault.NodeChange;
  * Deletes all files of a node. The node has then lost its votes and its log, so it rejoins as a new
  * member: the old member is removed, then the node is added.
  */
-record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFaultInjector {
+final class WipeInjector implements SingleNodeFaultInjector {
+  private final MembershipChangeRequester requester;
+
+  /** The nodes that were removed and started again, but are not yet known to be voters. */
+  private final Set<String> rejoining = new HashSet<>();
+
+  WipeInjector(MembershipChangeRequester requester) {
+    this.requester = requester;
+  }
 
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
@@ -21,6 +30,7 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
     node.kill();
+    rejoining.remove(node.name());
     int wipedFileCount = node.files().wipe();
     if (wipedFileCount == 0) {
       throw new FaultNotApplicableException(node.name() + " has no files to wipe");
@@ -46,6 +56,19 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       node.start();
       return List.of(node.name() + ": " + node.state());
     }
+    // A server may need longer to start than one attempt to heal lasts. If each attempt began anew,
+    // it would never join.
+    if (!rejoining.contains(node.name()) || node.state() != Node.State.RUNNING) {
+      removeAndRestart(node);
+      rejoining.add(node.name());
+    }
+    String evidence =
+        requester.requestUntil(new Wish.Add(node.name()), voters -> voters.contains(node.name()));
+    rejoining.remove(node.name());
+    return List.of(node.name() + ": " + node.state() + ", " + evidence);
+  }
+
+  private void removeAndRestart(Node node) throws FaultNotInjected {
     Wish removal = new Wish.Remove(List.of(node.name()));
     // Ask once unconditionally, since requestUntil sends nothing if the node is not a voter. A node
     // that was wiped again while it was still a learner must be removed, too.
@@ -56,8 +79,5 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
       requester.members().ask(List.of(new Wish.Add(node.name())));
     }
     node.start();
-    String evidence =
-        requester.requestUntil(new Wish.Add(node.name()), voters -> voters.contains(node.name()));
-    return List.of(node.name() + ": " + node.state() + ", " + evidence);
   }
 }

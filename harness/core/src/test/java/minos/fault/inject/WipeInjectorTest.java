@@ -1,6 +1,7 @@
 package minos.fault.inject;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,25 @@ class WipeInjectorTest {
   }
 
   @Test
+  void that_is_slow_to_join_is_not_restarted_by_the_next_attempt_to_heal() throws Exception {
+    StrictNode node = new StrictNode();
+    Members members =
+        new StrictMembers() {
+          @Override
+          public SortedSet<String> voters() {
+            return node.isStarting ? new TreeSet<>() : voters;
+          }
+        };
+    Cluster cluster = new OneNodeCluster(node, Optional.empty(), Optional.of(members));
+    WipeInjector injector = new WipeInjector(new MembershipChangeRequester(cluster));
+    assertThrows(FaultNotInjected.class, () -> injector.heal(node, Set.of()));
+
+    node.isStarting = false;
+
+    assertEquals(List.of("n1: RUNNING, voters [n1]"), injector.heal(node, Set.of()));
+  }
+
+  @Test
   void just_starts_if_the_store_has_no_membership_changes() throws Exception {
     Node node = new StrictNode();
 
@@ -61,7 +81,7 @@ class WipeInjectorTest {
   }
 
   /** Changes its members at once. */
-  private final class StrictMembers implements Members {
+  private class StrictMembers implements Members {
     @Override
     public SortedSet<String> voters() {
       return voters;
@@ -86,6 +106,7 @@ class WipeInjectorTest {
   /** Exits at its start if it is no member. */
   private final class StrictNode implements Node {
     private State state = State.GONE;
+    private boolean isStarting;
 
     @Override
     public String name() {
@@ -98,6 +119,7 @@ class WipeInjectorTest {
         throw new FaultNotInjected("n1 is not a member");
       }
       state = State.RUNNING;
+      isStarting = true;
     }
 
     @Override
