@@ -26,11 +26,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A server's port")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ConnectionAcceptorTest {
   private static final NodeId N1 = new NodeId("n1");
   private static final Frame CLIENT = new Frame.Hello(Optional.empty(), Optional.of(N1));

@@ -25,11 +25,13 @@ import minos.raft.NodeId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Three servers with real sockets and disks")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class KvServerTest {
   @TempDir private Path folder;
 

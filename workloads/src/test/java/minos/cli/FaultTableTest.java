@@ -35,6 +35,7 @@ import minos.systems.RaftKv;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
  */
 @DisplayName("The table of faults by world")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("docker")
 class FaultTableTest {
   private static final Path PAGE = Path.of("..", "docs", "faults.md");
   private static final Pattern TABLE =

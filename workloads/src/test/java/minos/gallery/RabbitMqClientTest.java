@@ -11,12 +11,14 @@ import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The gallery's client of RabbitMQ")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class RabbitMqClientTest {
   private static final Path CLIENT = Path.of("stores", "rabbitmq", "client.py").toAbsolutePath();
 

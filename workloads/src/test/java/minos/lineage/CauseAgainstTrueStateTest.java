@@ -95,6 +95,7 @@ class CauseAgainstTrueStateTest {
           RD06, partition-leader, FORMER_LEADER_ANSWERED
           RD12, kill-one,         FOLLOWER_ANSWERED
           """)
+  @Tag("computing")
   void names_the_planted_flaw_without_a_false_line(String flaw, String fault, Cause.Kind expected)
       throws Exception {
     List<Cause.Kind> kinds = new ArrayList<>();

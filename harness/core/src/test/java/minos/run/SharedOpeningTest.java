@@ -8,11 +8,13 @@ import minos.fault.schedule.OpeningCoverage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A long partition that an earlier run has tested")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class SharedOpeningTest {
   private static final int RUNS = 20;
 

@@ -15,12 +15,14 @@ import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A hard history")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+@Tag("computing")
 class HardHistoryGeneratorTest {
   private static final Budget AMPLE = new Budget(Duration.ofHours(1), () -> 0L);
   private static final int SEEDS = 10;

@@ -32,6 +32,7 @@ import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -176,6 +177,7 @@ class DenseScheduleTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5})
+  @Tag("computing")
   void overlaps_faults_but_only_those_that_can_be_active_together_and_heals_each_once(int nodes) {
     int mostActive = 0;
     for (long seed = 1; seed <= 20; seed++) {

@@ -16,11 +16,13 @@ import minos.host.remote.StandInHost;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A packet fault at the sender")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class HostPacketFaultsTest {
   @TempDir private Path folder = Path.of(".");
 
