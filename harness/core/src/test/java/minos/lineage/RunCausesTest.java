@@ -12,6 +12,7 @@ import minos.check.Counterexample;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.outcome.Cause;
+import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import org.junit.jupiter.api.DisplayName;
@@ -68,6 +69,36 @@ class RunCausesTest {
   void include_that_of_ballast_behind_a_contradiction_in_the_history() {
     assertEquals(List.of("write 2 of key x", "write 7 of key y"), withBallast(MISSED, refused(7)));
     assertEquals(List.of("write 2 of key x"), withBallast(MISSED, MISSED_LATER));
+  }
+
+  @Test
+  void add_a_finding_for_a_recurring_class_unless_the_first_contradiction_has_it() {
+    assertEquals(
+        List.of("write 2 of key x", "write 7 of key y"),
+        subjectsOfFindings(MISSED, refused(7), refused(9), refused(11)));
+    assertEquals(
+        List.of("write 7 of key y"), subjectsOfFindings(refused(7), refused(9), refused(11)));
+  }
+
+  @Test
+  void are_sought_for_a_contradiction_in_the_history_or_in_the_ballast() {
+    Verdict wrong = verdictOf(MISSED);
+
+    assertTrue(RunCauses.hasContradiction(Outcome.EMPTY.withHistoryVerdict(wrong, List.of())));
+    assertTrue(RunCauses.hasContradiction(Outcome.EMPTY.withCheckResult(RunCheck.BALLAST, wrong)));
+    assertFalse(RunCauses.hasContradiction(Outcome.EMPTY));
+  }
+
+  private static List<String> subjectsOfFindings(String... contradictions) {
+    List<Verdict> parts = Stream.of(contradictions).map(RunCausesTest::verdictOf).toList();
+    Verdict all =
+        new Verdict(Validity.INVALID, "linearizable", List.of("wrong"), parts, Optional.empty());
+    // The plain outcome may have several symptoms, which all get the first cause.
+    Outcome plain = Outcome.EMPTY.withHistoryVerdict(all, List.of());
+    List<Finding> explained = causes(contradictions).addTo(plain).findings();
+    return explained.subList(plain.findings().size() - 1, explained.size()).stream()
+        .map(it -> it.evidence().cause().orElseThrow().subject())
+        .toList();
   }
 
   private static List<String> withBallast(String inHistory, String inBallast) {

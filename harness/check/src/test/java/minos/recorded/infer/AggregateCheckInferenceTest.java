@@ -90,6 +90,14 @@ class AggregateCheckInferenceTest {
     assertEquals(check, checkOf("add 1; read", new JepsenTest("", settings, Optional.of(results))));
   }
 
+  @ParameterizedTest
+  @CsvSource({"valid, true", "invalid, false", "unknown, false"})
+  void has_passed_in_Jepsen_only_if_its_workload_was_valid(String validity, boolean hasPassed) {
+    var results = new JepsenResults(validity, List.of(), validity, Set.of(), false);
+
+    assertEquals(hasPassed, new JepsenTest("", "", Optional.of(results)).passed());
+  }
+
   @Test
   void takes_its_options_from_the_log_beside_the_history(@TempDir Path store) throws IOException {
     Path folder = Files.createDirectories(store.resolve("bank/20260101"));

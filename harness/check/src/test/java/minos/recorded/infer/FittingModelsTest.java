@@ -49,6 +49,9 @@ class FittingModelsTest {
         "txn [[:r \"x\" nil] [:w \"y\" 1]] -> [[:r \"x\" 2] [:w \"y\" 1]] | multi-register",
         "write [[:w 1 1]]; read [[:r 1 nil] [:r 2 nil]] -> [[:r 1 1] [:r 2 nil]] | multi-register",
         "write 3; enqueue 3 | ''",
+        "write 3; read -> [3] | ''",
+        "put 1 -> nil; put 2 -> 1; get -> 2 | put-returns-old",
+        "append \"a\" -> \"\"; append \"b\" -> \"a\"; get -> \"ab\" | append-returns-old",
       })
   void are_told_by_operations_and_their_results(String operations, String models) {
     assertEquals(

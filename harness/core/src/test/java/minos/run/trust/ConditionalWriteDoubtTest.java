@@ -29,10 +29,23 @@ class ConditionalWriteDoubtTest {
     assertEquals(List.of(), RunTrustCheck.conditionalWriteDoubts(history));
   }
 
+  @Test
+  void stays_in_doubt_if_other_operations_with_lists_succeed() {
+    List<Operation> history = new ArrayList<>(Collections.nCopies(30, cas(1L, Op.Type.FAIL)));
+    history.add(cas(null, Op.Type.OK));
+    history.add(operation("write", 1L, Op.Type.OK));
+
+    assertEquals(1, RunTrustCheck.conditionalWriteDoubts(history).size());
+  }
+
   private static Operation cas(@Nullable Long old, Op.Type outcome) {
+    return operation("cas", old, outcome);
+  }
+
+  private static Operation operation(String f, @Nullable Long old, Op.Type outcome) {
     List<@Nullable Long> pair = Arrays.asList(old, 2L);
     return new Operation(
-        new Op(0, 0, 0, Op.Type.INVOKE, "cas", "x", pair, Map.of()),
-        Optional.of(new Op(1, 1, 0, outcome, "cas", "x", pair, Map.of())));
+        new Op(0, 0, 0, Op.Type.INVOKE, f, "x", pair, Map.of()),
+        Optional.of(new Op(1, 1, 0, outcome, f, "x", pair, Map.of())));
   }
 }

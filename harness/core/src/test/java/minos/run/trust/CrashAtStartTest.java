@@ -35,5 +35,8 @@ class CrashAtStartTest {
     assertTrue(
         after("address in use, retrying\njava.lang.IllegalStateException: no log" + FRAME)
             .isPresent());
+    assertTrue(
+        after("java.lang.IllegalStateException: no log" + FRAME + "\tat kv.AddrInUse.run(A.java:3)")
+            .isPresent());
   }
 }

@@ -65,6 +65,13 @@ class RunDoubtsTest {
   }
 
   @Test
+  void says_how_few_plain_operations_succeeded() {
+    run.succeed("write", 2, 30);
+
+    assertUnknown("Only 2 of 30 write operations succeeded");
+  }
+
+  @Test
   void is_unknown_if_writes_kept_failing_under_load() {
     run.wasStuck = true;
 
