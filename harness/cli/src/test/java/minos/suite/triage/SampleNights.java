@@ -78,7 +78,7 @@ public final class SampleNights {
     return repeated(SampleCases.real("scenario", 1).withReplay(Optional.of(replay)), times, result);
   }
 
-  private static CaseReport repeated(SuiteCase one, int times, CaseRunResult result) {
+  static CaseReport repeated(SuiteCase one, int times, CaseRunResult result) {
     return SampleCases.report(
         one, Collections.nCopies(times, result).toArray(CaseRunResult[]::new));
   }

@@ -4,6 +4,7 @@ import static minos.suite.triage.SampleNights.CRASH;
 import static minos.suite.triage.SampleNights.MISSING;
 import static minos.suite.triage.SampleNights.failed;
 import static minos.suite.triage.SampleNights.passed;
+import static minos.suite.triage.SampleNights.repeated;
 import static minos.suite.triage.SampleNights.replays;
 import static minos.suite.triage.SampleNights.run;
 import static minos.suite.triage.SampleNights.seen;
@@ -16,9 +17,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
 import minos.suite.CaseReport;
+import minos.suite.CaseRunResult;
+import minos.suite.SampleCases;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.suite.report.FindingText;
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A quarantine with a second bug behind it")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -73,6 +79,54 @@ class SecondBugTest extends QuarantinedNights {
 
     assertEquals(1, night(failed(GAP), failed(GAP), failed(stale), failed(stale), passed(3)));
     assertWarnings(GAP.key().fingerprint(), stale.key().fingerprint());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, CONTRADICTION", "raft-kv, HANG"})
+  void does_not_count_if_causes_rise_together_while_another_kind_or_store_calms_down(
+      String store, Finding.Kind kind) {
+    Occurrence stale =
+        seen(new Symptom("raft-kv", MISSING.kind(), new Signature("stale", List.of()), false));
+    Occurrence other = seen(new Symptom(store, kind, new Signature("other", List.of()), true));
+    List.of(GAP, stale, other).forEach(this::accept);
+    night(
+        Stream.concat(Stream.of(failed(GAP), failed(stale), passed(19)), Stream.of(often(other)))
+            .toArray(CaseReport[]::new));
+
+    assertEquals(1, night(failed(GAP), failed(GAP), failed(stale), failed(stale), passed(3)));
+  }
+
+  @Test
+  void does_not_count_after_a_rise_that_runs_without_its_faults_would_hide() {
+    accept(GAP);
+    night(failed(GAP), passed(20));
+    CaseRunResult paused = SampleCases.attempt(CaseRunResult.Ending.VALID, List.of("pause"));
+    CaseReport withoutKills = repeated(SampleCases.real("kill", 3), 500, paused);
+
+    assertEquals(1, night(failed(GAP), failed(GAP), failed(GAP), failed(GAP), withoutKills));
+  }
+
+  @Test
+  void does_not_count_after_a_spread_that_passing_replays_would_hide() {
+    accept(GAP);
+    night(failed(GAP), passed(20));
+    CaseReport spread = inQueues(failed(GAP));
+
+    assertEquals(1, night(spread, spread, spread, spread, replays(seen(CRASH), 500, run())));
+  }
+
+  @Test
+  void is_not_needless_because_of_passes_that_could_not_show_its_finding() {
+    Occurrence crash = seen(CRASH, "kill");
+    CaseRunResult paused = SampleCases.attempt(CaseRunResult.Ending.VALID, List.of("pause"));
+    night(passed(500));
+    night(failed(crash), passed(1));
+
+    night(passed(1), repeated(SampleCases.real("kill", 3), 500, paused), replays(GAP, 500, run()));
+    assertTrue(only().isOpen());
+
+    night(passed(500));
+    assertFalse(only().isOpen());
   }
 
   @Test

@@ -102,6 +102,21 @@ server *:1(logAppend+0x1)[0x55a0d5a]
         ErrorReport.ofCrash("SIGABRT", output, "").formerSignature());
   }
 
+  /** The file was written by version 0.5.0, and is never regenerated. */
+  @Test
+  void is_found_under_what_the_last_release_made_of_each_shape() throws IOException {
+    for (String line : Files.readAllLines(SHAPES.resolveSibling("signatures-0.5.0.tsv"))) {
+      String[] cells = line.split("\t", 3);
+      String output = Files.readString(SHAPES.resolve(cells[0]).resolve("a1.txt"));
+      ErrorReport report = ErrorReport.ofCrash(cells[1], output, "");
+
+      Signature former = report.formerSignature().orElse(report.signature());
+
+      String frames = String.join(" < ", former.frames());
+      assertEquals(cells[2], (former.reason() + "\t" + frames).stripTrailing(), line);
+    }
+  }
+
   @Test
   void stays_short_for_any_mix_of_broken_outputs() throws IOException {
     StringBuilder all = new StringBuilder();
