@@ -15,7 +15,7 @@
 
   <properties>
     <!-- For -Pmutants. The parent's list would also select the tests in the jars of other modules. -->
-    <mutants>minos.suite.schedule.*,minos.suite.triage.*,minos.suite.finding.*</mutants>
+    <mutants>minos.suite.*</mutants>
   </properties>
 
   <dependencies>
