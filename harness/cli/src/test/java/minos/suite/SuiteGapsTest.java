@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import minos.suite.CaseRunResult.Ending;
@@ -44,6 +45,24 @@ class SuiteGapsTest {
             run(Ending.VALID, "fix", "failover", "cas"), testing("cas", run(Ending.VALID, "fix")));
     assertTrue(gaps.contains("failover"), gaps);
     assertFalse(gaps.contains("cas"), gaps);
+  }
+
+  @Test
+  void is_not_made_up_for_by_a_replay_another_store_or_a_run_without_a_verdict() {
+    SuiteCase other = SampleCases.real("b", 2);
+    SuiteCase replay = other.withReplay(Optional.of(new SuiteCase.Replay("1a", false)));
+    CaseRunResult thorough = testing("pauses", run(Ending.VALID, "fix"));
+
+    String gaps =
+        SampleCases.suite(
+                SampleCases.report(SampleCases.real("a", 1), run(Ending.VALID, "fix", "pauses")),
+                SampleCases.report(replay, thorough),
+                SampleCases.report(other.withStoreName("etcd"), thorough),
+                SampleCases.report(other, testing("pauses", run(Ending.UNKNOWN, "fix"))))
+            .notTested()
+            .toString();
+
+    assertTrue(gaps.contains("pauses"), gaps);
   }
 
   private static CaseRunResult testing(String subject, CaseRunResult run) {

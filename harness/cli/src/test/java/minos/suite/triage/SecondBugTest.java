@@ -104,6 +104,8 @@ class SecondBugTest extends QuarantinedNights {
     CaseReport withoutKills = repeated(SampleCases.real("kill", 3), 500, paused);
 
     assertEquals(1, night(failed(GAP), failed(GAP), failed(GAP), failed(GAP), withoutKills));
+    CaseReport spread = inQueues(failed(GAP));
+    assertEquals(1, night(spread, spread, spread, spread, withoutKills));
   }
 
   @Test

@@ -118,6 +118,18 @@ server *:1(logAppend+0x1)[0x55a0d5a]
   }
 
   @Test
+  void of_a_logged_error_is_its_exception_if_one_follows() {
+    String trace = "java.io.IOException: no log\n\tat kv.Log.open(Log.java:7)";
+    ErrorReport withTrace = ErrorReport.ofLogLine(("ERROR it failed\n" + trace).lines().toList());
+    ErrorReport plain = ErrorReport.ofLogLine(List.of("ERROR it failed", "INFO it goes on"));
+
+    assertEquals("java.io.IOException: no log, in kv.Log.open", withTrace.signature().describe());
+    assertTrue(withTrace.text().contains(trace), withTrace::text);
+    assertTrue(plain.signature().describe().startsWith("ERROR it failed ("), plain::toString);
+    assertEquals("", plain.text());
+  }
+
+  @Test
   void stays_short_for_any_mix_of_broken_outputs() throws IOException {
     StringBuilder all = new StringBuilder();
     for (Path shape : shapes()) {
