@@ -100,7 +100,8 @@ class SuiteVerdictTest {
     required = new RequiredCases(0, List.of());
 
     assertUnknown(
-        "No case has passed, since quarantined failures ended all that ran; fix the most frequent one.",
+        "No case has passed, since quarantined failures ended all that ran; fix the most frequent"
+            + " one.",
         merge(shard(1, withStatus(CaseStatus.QUARANTINED), NOT_RUN), shard(2, passedReplay())));
   }
 

@@ -59,7 +59,10 @@ final class StackFrames {
   private static final String NATIVE_RUNTIME =
       "\\b(__|_start|start_thread|clone|std::|gsignal|killpg)|/lib(c|pthread|stdc\\+\\+)[.-]";
 
-  /** Further formats, which only the crash handlers of stores and their loggers print. */
+  /**
+   * Further formats, such as those of the crash handlers of stores. New ones go here, since {@link
+   * FormerSignatures} depends on {@link #FORMATS}.
+   */
   private static final List<Format> CRASH_FORMATS =
       List.of(
           // glog: @ 0x7fbc4c35b8  store::Log::Append()
