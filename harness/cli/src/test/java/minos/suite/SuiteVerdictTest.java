@@ -105,6 +105,14 @@ class SuiteVerdictTest {
         merge(shard(1, withStatus(CaseStatus.QUARANTINED), NOT_RUN), shard(2, passedReplay())));
   }
 
+  @Test
+  void counts_no_replay_without_a_verdict_as_passed() {
+    CaseReport replay =
+        SampleCases.report(passedReplay().testCase(), SampleCases.attempt(Ending.UNKNOWN, "slow"));
+
+    assertEquals(1, merge(shard(1, PASSED), shard(2, replay)).count(CaseStatus.PASSED));
+  }
+
   private static void assertUnknown(String problem, SuiteReport report) {
     assertEquals(List.of(problem), report.problems());
     assertEquals(SuiteVerdict.UNKNOWN, report.verdict());
