@@ -57,10 +57,10 @@ class SuiteVerdictTest {
     SuiteReport first = shard(1, PASSED);
     commit = "c2";
 
-    String message =
-        assertThrows(IllegalArgumentException.class, () -> merge(first, shard(2, PASSED)))
-            .getMessage();
+    Exception refusal =
+        assertThrows(IllegalArgumentException.class, () -> merge(first, shard(2, PASSED)));
 
+    String message = String.valueOf(refusal.getMessage());
     assertTrue(message.startsWith("gate 1/2 and gate 2/2 have tested different"), message);
   }
 

@@ -116,7 +116,8 @@ class RunExecutionTest {
 
     for (int run = 0; run < 3; run++) {
       RunExecution execution = new RunExecution(request, RunListener.NONE, memory);
-      String message = assertThrows(ClusterFailed.class, execution::execute).getMessage();
+      String message =
+          String.valueOf(assertThrows(ClusterFailed.class, execution::execute).getMessage());
       assertTrue(message.contains("n1 reads no clock"), message);
     }
 
