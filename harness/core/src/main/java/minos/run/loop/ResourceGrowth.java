@@ -23,11 +23,14 @@ final class ResourceGrowth {
 
   private static final double QUARTER_SHARE_MIN = 0.1;
 
+  /** A runtime such as Java's takes its heap and compiles its code in these first seconds. */
+  private static final int WARM_UP_SAMPLES = 10;
+
   private final Map<Start, List<ResourceUse>> samplesByStart = new LinkedHashMap<>();
 
   private record Start(String node, long pid) {}
 
-  /** Adds a sample; those of a node must be about equally far apart. */
+  /** Adds a sample; those of a node must be about a second apart. */
   void add(String node, ResourceUse sample) {
     samplesByStart
         .computeIfAbsent(new Start(node, sample.firstPid()), any -> new ArrayList<>())
@@ -37,18 +40,24 @@ final class ResourceGrowth {
   /** One phrase for each resource that grew, about the first server at which it did. */
   List<String> describe() {
     return Stream.of(
-            describe("the memory of %s grew steadily from %,d to %,d MB", ResourceUse::megabytes),
+            describe(
+                "the memory of %s grew steadily from %,d to %,d MB",
+                ResourceUse::megabytes,
+                WARM_UP_SAMPLES),
             describe(
                 "the file descriptors of %s grew steadily from %,d to %,d",
-                ResourceUse::descriptors))
+                ResourceUse::descriptors,
+                /* skippedSamples= */ 0))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<String> describe(String phrase, ToLongFunction<ResourceUse> resource) {
+  private Optional<String> describe(
+      String phrase, ToLongFunction<ResourceUse> resource, int skippedSamples) {
     for (Map.Entry<Start, List<ResourceUse>> samples : samplesByStart.entrySet()) {
-      long[] amounts = samples.getValue().stream().mapToLong(resource).toArray();
-      if (growsSteadily(amounts)) {
+      long[] amounts =
+          samples.getValue().stream().skip(skippedSamples).mapToLong(resource).toArray();
+      if (amounts.length > 0 && growsSteadily(amounts)) {
         return Optional.of(
             String.format(
                 Locale.ROOT,

@@ -2,11 +2,13 @@ package minos.run.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.stream.Stream;
 import minos.local.ResourceUse;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,10 +24,22 @@ class ResourceGrowthTest {
     "10, 0"
   })
   void are_mentioned_only_if_they_grow_steadily_and_much(String amounts, int phrases) {
+    List<Long> samples = Stream.of(amounts.split(" ", -1)).map(Long::parseLong).toList();
     ResourceGrowth growth = new ResourceGrowth();
-    Stream.of(amounts.split(" ", -1))
-        .map(Long::parseLong)
-        .forEach(it -> growth.add("n1", new ResourceUse(7, it, it)));
+    for (int second = 0; second < 10; second++) {
+      growth.add("n1", new ResourceUse(7, samples.getFirst(), 0));
+    }
+    samples.forEach(it -> growth.add("n1", new ResourceUse(7, it, 0)));
+    samples.forEach(it -> growth.add("n2", new ResourceUse(8, 0, it)));
     assertEquals(phrases, growth.describe().size(), growth.describe()::toString);
+  }
+
+  @Test
+  void do_not_include_the_memory_that_it_takes_while_it_starts() {
+    ResourceGrowth growth = new ResourceGrowth();
+    for (int second = 0; second < 12; second++) {
+      growth.add("n1", new ResourceUse(7, 20L * second, 0));
+    }
+    assertEquals(List.of(), growth.describe());
   }
 }
