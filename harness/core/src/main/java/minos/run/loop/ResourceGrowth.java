@@ -42,12 +42,10 @@ final class ResourceGrowth {
     return Stream.of(
             describe(
                 "the memory of %s grew steadily from %,d to %,d MB",
-                ResourceUse::megabytes,
-                WARM_UP_SAMPLES),
+                ResourceUse::megabytes, WARM_UP_SAMPLES),
             describe(
                 "the file descriptors of %s grew steadily from %,d to %,d",
-                ResourceUse::descriptors,
-                /* skippedSamples= */ 0))
+                ResourceUse::descriptors, /* skippedSamples= */ 0))
         .flatMap(Optional::stream)
         .toList();
   }
