@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import minos.cluster.ClockSetting;
 import minos.cluster.Evidence;
@@ -38,6 +37,10 @@ public final class VdsoClock implements NodeClock {
   private final PidSource processes;
   private Optional<PeriodicShift> periodicShift = Optional.empty();
   private volatile String lastErrorSuffix = "";
+  private final Object readingLock = new Object();
+
+  /** A process gives each reading only once, but several threads may wait for it. */
+  private volatile long latestReadingNanos;
 
   /** Finds the processes of a server. */
   public interface PidSource {
@@ -179,34 +182,33 @@ public final class VdsoClock implements NodeClock {
 
   /** Waits until the server reads its wall clock, and returns that reading in milliseconds. */
   private long awaitReadingMillis() throws FaultNotInjected {
-    long ignored = consumeReadingNanos(); // discards an earlier reading
-    AtomicLong nanos = new AtomicLong();
-    boolean hasReading =
-        Polling.until(
-            READ_TIMEOUT,
-            () -> {
-              nanos.set(consumeReadingNanos());
-              return nanos.get() != 0;
-            });
+    long earlier = collectReadingNanos();
+    boolean hasReading = Polling.until(READ_TIMEOUT, () -> collectReadingNanos() != earlier);
     if (!hasReading) {
       throw new FaultNotInjected(
           "%s: its server did not read the wall clock within %d s%s"
               .formatted(node, READ_TIMEOUT.toSeconds(), lastErrorSuffix));
     }
-    return nanos.get() / NANOS_PER_MILLI;
+    return latestReadingNanos / NANOS_PER_MILLI;
   }
 
-  /** The latest clock reading of any server process since the last call; 0 if there is none. */
-  private long consumeReadingNanos() throws FaultNotInjected {
-    long latest = 0;
-    for (long pid : processes.pids()) {
-      try (ProcessVdso vdso = new ProcessVdso(pid)) {
-        latest = Math.max(latest, vdso.consumeReading());
-      } catch (IOException e) {
-        recordError(e);
+  /** The latest clock reading of any server process; 0 if there has been none. */
+  private long collectReadingNanos() throws FaultNotInjected {
+    List<Long> pids = processes.pids();
+    synchronized (readingLock) {
+      long latest = 0;
+      for (long pid : pids) {
+        try (ProcessVdso vdso = new ProcessVdso(pid)) {
+          latest = Math.max(latest, vdso.consumeReading());
+        } catch (IOException e) {
+          recordError(e);
+        }
       }
+      if (latest != 0) {
+        latestReadingNanos = latest;
+      }
+      return latestReadingNanos;
     }
-    return latest;
   }
 
   /** Applies an offset to all processes of the server, and returns how many were shifted. */

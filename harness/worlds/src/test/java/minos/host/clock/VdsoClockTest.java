@@ -10,6 +10,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import minos.cluster.ClockSetting;
 import minos.cluster.FaultNotInjected;
@@ -43,6 +49,9 @@ class VdsoClockTest {
               c.gettimeofday(day, None)
               print(time.time(), day[0] + day[1] / 1e6, c.time(None), time.monotonic(), flush=True)
       """;
+
+  private static final String READS_WHEN_ASKED =
+      "import signal, time; print(flush=True); input(); time.time(); signal.pause()";
 
   private static final String WAITS_FOR_A_TIME_OF_DAY =
       """
@@ -105,6 +114,36 @@ class VdsoClockTest {
         assertThrows(FaultNotInjected.class, () -> clock.set(new ClockSetting.Jump(HOUR_MILLIS)));
 
     assertEquals("n1: its server did not read the wall clock within 5 s", refusal.getMessage());
+  }
+
+  @Test
+  void shows_a_single_reading_to_all_who_wait_for_it() throws Exception {
+    Process server = start(READS_WHEN_ASKED);
+    assertEquals("", server.inputReader().readLine());
+    try (ProcessVdso vdso = new ProcessVdso(server.pid())) {
+      vdso.shift(0);
+    }
+    CountDownLatch polls = new CountDownLatch(2);
+    ThreadLocal<AtomicInteger> calls = ThreadLocal.withInitial(AtomicInteger::new);
+    VdsoClock.PidSource pids =
+        () -> {
+          // The first two calls of a thread precede its wait.
+          if (calls.get().incrementAndGet() == 3) {
+            polls.countDown();
+          }
+          return List.of(server.pid());
+        };
+    VdsoClock shared = new VdsoClock("n1", pids);
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+      Future<Long> first = threads.submit(shared::offsetMillis);
+      Future<Long> second = threads.submit(shared::offsetMillis);
+      assertTrue(polls.await(20, TimeUnit.SECONDS));
+      server.outputWriter().append('\n').flush();
+
+      assertEquals(0, first.get() / 1000.0, TOLERANCE_SECONDS);
+      assertEquals(0, second.get() / 1000.0, TOLERANCE_SECONDS);
+    }
   }
 
   @Test
