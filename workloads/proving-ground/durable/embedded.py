@@ -4,6 +4,7 @@ embedded.py ADDRESS PORT PATH sqlite JOURNAL_MODE SYNCHRONOUS
 embedded.py ADDRESS PORT PATH lmdb|leveldb on|off
 """
 
+import os
 import sqlite3
 import sys
 import threading
@@ -67,10 +68,18 @@ class LevelDb:
         return bytes(self.db.get(key, b""))
 
     def put(self, key: bytes, value: bytes) -> None:
-        self.db.put(key, value, sync=self.sync)
+        self.change(self.db.put, key, value)
 
     def delete(self, key: bytes) -> None:
-        self.db.delete(key, sync=self.sync)
+        self.change(self.db.delete, key)
+
+    def change(self, operation: Callable[..., None], *arguments: bytes) -> None:
+        try:
+            operation(*arguments, sync=self.sync)
+        except import_module("plyvel").Error as error:
+            # After a failed write to its log, LevelDB 1.23 acknowledges writes that its recovery drops.
+            print(error, file=sys.stderr, flush=True)
+            os._exit(1)
 
 
 ENGINES: dict[str, Callable[..., Database]] = {"sqlite": Sqlite, "lmdb": Lmdb, "leveldb": LevelDb}
