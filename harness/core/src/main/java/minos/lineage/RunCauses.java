@@ -77,6 +77,7 @@ public final class RunCauses {
   private static List<Counterexample> inBallast(Outcome outcome) {
     return outcome.findingsOf(RunCheck.BALLAST).stream()
         .flatMap(it -> it.evidence().counterexample().stream())
+        .limit(1) // a further one is a damaged value, which no cause explains
         .toList();
   }
 

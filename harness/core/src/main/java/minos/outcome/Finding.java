@@ -115,7 +115,9 @@ public record Finding(
    * No way of a write explains a value that nobody wrote, so an accepted cause must not hide one.
    */
   public Optional<Cause> applicableCause() {
-    return evidence.cause().filter(any -> !signature.reason().equals(Symptoms.UNWRITTEN_VALUE));
+    boolean isUnwritten =
+        List.of(Symptoms.UNWRITTEN_VALUE, Symptoms.DAMAGED_VALUE).contains(signature.reason());
+    return isUnwritten ? Optional.empty() : evidence.cause();
   }
 
   public Optional<Signature> causeSignature() {

@@ -17,6 +17,9 @@ import minos.outcome.stack.Signature;
 
 /** Groups the counterexamples of a verdict by symptom, and creates one finding for each symptom. */
 public final class Symptoms {
+  /** A value of ballast that nobody wrote. */
+  public static final String DAMAGED_VALUE = "damaged value";
+
   static final String UNWRITTEN_VALUE = "a value out of nowhere";
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";

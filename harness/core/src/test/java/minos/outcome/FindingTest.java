@@ -43,6 +43,9 @@ class FindingTest {
     assertEquals(
         named(Symptoms.UNWRITTEN_VALUE).asWeak(),
         of(RunCheck.HISTORY, Symptoms.UNWRITTEN_VALUE).with(SKIPPED).identity("set"));
+    assertEquals(
+        named(Symptoms.DAMAGED_VALUE).asWeak(),
+        of(RunCheck.BALLAST, Symptoms.DAMAGED_VALUE).with(SKIPPED).identity("set"));
   }
 
   @ParameterizedTest

@@ -182,7 +182,10 @@ final class BallastLedger {
     String expected =
         lastAcknowledged == null
             ? "no write was acknowledged"
-            : lastAcknowledged.call.node() + " had acknowledged " + lastAcknowledged.describe();
+            : lastAcknowledged.call.node()
+                + " had acknowledged "
+                + lastAcknowledged.describe()
+                + lastAcknowledged.value.map(it -> it.hiddenDifferenceTo(readValue)).orElse("");
     String sentence =
         String.format(
             Locale.ROOT,

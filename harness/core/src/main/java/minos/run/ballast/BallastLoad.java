@@ -322,13 +322,20 @@ public final class BallastLoad implements AutoCloseable {
     return !violations.isEmpty();
   }
 
-  /** The verdict on the first wrong read; empty if all reads were correct. */
-  public Optional<Verdict> verdict() {
+  /**
+   * The verdicts on the first wrong read, and on the first damaged value, which an accepted loss
+   * must not hide. Empty if all reads were correct.
+   */
+  public Stream<Verdict> verdicts() {
     String remark =
         violations.size() > 1
             ? String.format(Locale.ROOT, "%,d reads of ballast were wrong.", violations.size())
             : "One read of ballast was wrong.";
-    return violations.stream().findFirst().map(first -> first.withRemark(remark).verdict());
+    Stream<BallastViolation> damaged =
+        violations.stream().filter(it -> it.rule() == BallastViolation.Rule.DAMAGED);
+    return Stream.concat(violations.stream().limit(1), damaged.limit(1))
+        .distinct()
+        .map(it -> it.withRemark(remark).verdict());
   }
 
   public BackgroundResults.Ballast summary() {

@@ -2,6 +2,7 @@ package minos.run.ballast;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -79,6 +80,17 @@ record BallastValue(long key, int version, int bytes) {
     return text.length() <= 30
         ? "'" + text + "'"
         : String.format(Locale.ROOT, "'%.24s...' (%,d characters)", text, text.length());
+  }
+
+  /** Says where a read differs from this value, if {@link #describe} shows both alike. */
+  String hiddenDifferenceTo(@Nullable Object readValue) {
+    if (!describe(readValue).equals(describe(content()))) {
+      return "";
+    }
+    int index =
+        Arrays.mismatch(
+            content().toString().toCharArray(), String.valueOf(readValue).toCharArray());
+    return String.format(Locale.ROOT, ", which differs at character %,d", index + 1);
   }
 
   /** Shortens a long string for tables; the hash distinguishes strings with the same prefix. */

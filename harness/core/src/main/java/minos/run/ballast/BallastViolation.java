@@ -10,6 +10,7 @@ import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.generate.Generator.Invocation;
 import minos.history.Operation;
+import minos.outcome.Symptoms;
 import minos.run.BackgroundResults;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ record BallastViolation(
         "The last change was acknowledged before the read began, and no later change explains the"
             + " result."),
     REFUSED("dirty read", "Only one write had this value, and the store has refused it."),
-    DAMAGED("damaged value", "No write to this key had this value.");
+    DAMAGED(Symptoms.DAMAGED_VALUE, "No write to this key had this value.");
 
     private final String title;
     private final String explanation;

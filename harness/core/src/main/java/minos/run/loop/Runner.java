@@ -393,7 +393,7 @@ public final class Runner {
         SystemCalls.Kinds.sharedBy(cluster.nodes()),
         dispatcher.situations(),
         replicas.result(),
-        Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
+        Stream.concat(ballast.stream().flatMap(BallastLoad::verdicts), replicas.verdict().stream())
             .toList());
   }
 }
