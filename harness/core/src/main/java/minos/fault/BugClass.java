@@ -20,9 +20,9 @@ public enum BugClass {
       "clock jumps", Importance.HIGH, "if the store depends on clocks, run it in containers"),
   DELAYS("delayed packets", Importance.LOW, Remedy.ROUTE_LINKS),
   DAMAGED_SNAPSHOTS("damaged snapshots", Importance.LOW, Remedy.NAME_FILES),
-  MEMBERSHIP("membership changes", Importance.LOW, Remedy.DEFINE_MEMBERS),
+  MEMBERSHIP("membership changes", Importance.LOW, "describe the requests in 'members'"),
   FAILING_DISKS("full or failing disks", Importance.LOW, Remedy.CONTROL_DISKS),
-  LOST_DISKS("lost disks", Importance.LOW, Remedy.DEFINE_MEMBERS),
+  LOST_DISKS("lost disks", Importance.LOW, "promise 'empty-disk', or use 'members' in containers"),
   STOPS("graceful stops", Importance.HIGH, Remedy.START_SERVERS),
   CLOCK_DRIFT("drifting clocks", Importance.LOW, "run in containers with glibc"),
   UPGRADES("upgrades", Importance.LOW, "describe them in 'versions'");
@@ -33,7 +33,6 @@ public enum BugClass {
     static final String START_SERVERS = "let Minos start the servers";
     static final String CONTROL_DISKS = "run as plain processes on Linux, or in containers as root";
     static final String NAME_FILES = "name the store's files in 'files'";
-    static final String DEFINE_MEMBERS = "describe the requests in 'members'";
 
     private Remedy() {}
   }
