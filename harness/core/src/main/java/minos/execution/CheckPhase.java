@@ -103,7 +103,7 @@ final class CheckPhase {
             folder, loadResult, checked.history(), outcome, request.runnableTest().workload());
     outcome = lineage.explainedOutcome();
     Coverage coverage =
-        withUntestedAssertions(loadResult.coverage(), assertions)
+        withLateGaps(loadResult.coverage(), assertions, lineage)
             .withSyncedWrites(lineage.syncedWrites());
     folder.write(
         "verdict.json",
@@ -140,16 +140,16 @@ final class CheckPhase {
     });
   }
 
-  private static Coverage withUntestedAssertions(
-      Coverage coverage, AntithesisAssertions assertions) {
+  private static Coverage withLateGaps(
+      Coverage coverage, AntithesisAssertions assertions, RunLineage lineage) {
     // An aborted run has no list of what it did not test. Listing only the assertions would imply
     // that everything else was tested.
     if (coverage.equals(Coverage.NONE)) {
       return coverage;
     }
+    Stream<NotTested> late = Stream.concat(lineage.missingSync().stream(), assertions.notTested());
     return coverage
-        .withNotTested(
-            NotTested.sorted(Stream.concat(assertions.notTested(), coverage.notTested().stream())))
+        .withNotTested(NotTested.sorted(Stream.concat(late, coverage.notTested().stream())))
         .plusTested(assertions.tested());
   }
 

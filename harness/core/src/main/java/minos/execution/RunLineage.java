@@ -13,6 +13,7 @@ import minos.history.History;
 import minos.history.Operation;
 import minos.json.JsonTrees;
 import minos.lineage.Leaders;
+import minos.lineage.MissingSync;
 import minos.lineage.RunCauses;
 import minos.lineage.RunFacts;
 import minos.lineage.Sight;
@@ -27,6 +28,7 @@ import minos.results.logs.LeadershipReader;
 import minos.run.Coverage;
 import minos.run.Workload;
 import minos.sighting.SightingLog;
+import minos.untested.NotTested;
 
 /** Gathers what a finished run knows about the way of its writes, and adds it to the outcome. */
 final class RunLineage {
@@ -84,6 +86,10 @@ final class RunLineage {
 
   Optional<Coverage.SyncedWrites> syncedWrites() {
     return sight.syncedWrites();
+  }
+
+  Optional<NotTested> missingSync() {
+    return MissingSync.in(facts, sight);
   }
 
   /** Only for a server that never served again after the power loss. */

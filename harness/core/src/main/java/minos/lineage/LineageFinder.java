@@ -248,6 +248,10 @@ final class LineageFinder {
     return value instanceof Long ? write.f() + " " + value : write.f();
   }
 
+  static String subjectOf(Operation write) {
+    return describe(write) + (write.key() == null ? "" : " of key " + write.key());
+  }
+
   /** Adds what each node did with the write. */
   private Cause following(Cause.Kind kind, Operation write, Lineage lineage) {
     long end = MissingWrite.end(wrong);
@@ -265,10 +269,7 @@ final class LineageFinder {
       addFileStep(lineage, node, Kind.WRITTEN, Station.WRITTEN);
       addFileStep(lineage, node, Kind.SYNCED, Station.SYNCED);
     }
-    return toCause(
-        kind,
-        describe(write) + (write.key() == null ? "" : " of key " + write.key()),
-        blindSpot(write, lineage));
+    return toCause(kind, subjectOf(write), blindSpot(write, lineage));
   }
 
   private void addFileStep(Lineage lineage, String node, Kind kind, Station station) {

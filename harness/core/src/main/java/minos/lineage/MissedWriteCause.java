@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.history.Operation;
 import minos.outcome.Cause.Kind;
@@ -21,14 +20,14 @@ record MissedWriteCause(
     AnsweringRole role) {
 
   Kind classify() {
-    if (lacksMajority(receivedCopies())) {
+    if (run.lacksMajority(receivedCopies(), missing)) {
       return Kind.ACKED_UNREPLICATED;
     }
     if (role == AnsweringRole.FORMER_LEADER && lineage.discardAt(answerer()).isEmpty()) {
       return Kind.FORMER_LEADER_ANSWERED;
     }
     // Many stores sync late on purpose, so that counts only if a copy was lost for it.
-    if (lacksMajority(syncedCopies())
+    if (run.lacksMajority(syncedCopies(), missing)
         && run.nodes().stream().anyMatch(this::lostUnsyncedCopy)
         && !certainlyKept(source())) {
       return Kind.ACKED_UNSYNCED;
@@ -96,15 +95,6 @@ record MissedWriteCause(
 
   long syncedCopies() {
     return lineage.count(lineage::mayHaveSynced);
-  }
-
-  /** While the members change, Minos does not know how many nodes are a majority. */
-  private boolean lacksMajority(long copies) {
-    return copies < run.majority()
-        && run.faultsDuring(missing.startNanos(), missing.promisedNanos())
-            .noneMatch(it ->
-                it.fault().family() == Fault.Family.MEMBERS
-                    || it.fault().family() == Fault.Family.WIPE);
   }
 
   private boolean lostUnsyncedCopy(String node) {

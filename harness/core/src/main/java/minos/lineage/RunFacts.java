@@ -34,6 +34,15 @@ public record RunFacts(
     return nodes.size() / 2 + 1;
   }
 
+  /** While the members change, Minos does not know how many nodes are a majority. */
+  boolean lacksMajority(long copies, MissingWrite write) {
+    return copies < majority()
+        && faultsDuring(write.startNanos(), write.promisedNanos())
+            .noneMatch(it ->
+                it.fault().family() == Fault.Family.MEMBERS
+                    || it.fault().family() == Fault.Family.WIPE);
+  }
+
   /** The number under which a write is seen; empty if it has no mark. */
   OptionalInt markOf(Operation write) {
     Object value = MissingWrite.valueOf(write);

@@ -134,6 +134,12 @@ public final class Sight {
         .orElse(run.leaders());
   }
 
+  Stream<Operation> writesNotSeenSynced() {
+    return acked.values().stream()
+        .filter(it -> it.syncedCopies < run.majority())
+        .map(it -> it.operation);
+  }
+
   /** How many writes a majority had synced in time; empty if Minos could not see that. */
   public Optional<Coverage.SyncedWrites> syncedWrites() {
     long synced = acked.values().stream().filter(it -> it.syncedCopies >= run.majority()).count();
