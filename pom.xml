@@ -340,13 +340,14 @@
                     <matches string="${commit}" pattern="^[0-9a-f]+(\.changed)?$"/>
                   </condition>
                   <!-- Maven would keep a jar whose classes are unchanged, although its manifest names another commit. -->
-                  <loadresource property="last.manifest" failonerror="false" quiet="true">
-                    <zipentry zipfile="${project.build.directory}/${project.build.finalName}.jar" name="META-INF/MANIFEST.MF"/>
-                  </loadresource>
                   <condition property="maven.jar.forceCreation">
-                    <not>
-                      <contains string="${last.manifest}" substring=" ${build.version}&#13;"/>
-                    </not>
+                    <resourcecount count="0">
+                      <restrict>
+                        <zipfileset src="${project.build.directory}/${project.build.finalName}.jar"
+                            includes="META-INF/MANIFEST.MF" erroronmissingarchive="false"/>
+                        <containsregexp expression=" \Q${build.version}\E$"/>
+                      </restrict>
+                    </resourcecount>
                   </condition>
                 </target>
               </configuration>
