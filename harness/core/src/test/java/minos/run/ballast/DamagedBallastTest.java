@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import minos.cluster.Client.Completion;
 import minos.cluster.StateRequest;
 import minos.generate.Seed;
@@ -58,7 +58,8 @@ class DamagedBallastTest {
     return findings.stream().map(it -> it.signature().reason()).toList();
   }
 
-  private static List<Finding> findingsIfLongValuesBecome(UnaryOperator<@Nullable String> change) {
+  private static List<Finding> findingsIfLongValuesBecome(
+      Function<String, @Nullable String> change) {
     SimulatedMapRun run = new SimulatedMapRun();
     run.length = Duration.ofSeconds(2);
     run.routesClients = true;
