@@ -135,7 +135,10 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
     assertHas(first, "findings: 1 new new " + UNSYNCED);
     assertFalse(
         Files.readString(folder.resolve("found/" + UNSYNCED + "/scenario.json")).contains("\"/"));
-    minos(0, "suite", suite, describe("no-sync", quarantineFrom(first)));
+    // Unknown, since the accepted bug ends every case.
+    assertHas(
+        minos(2, "suite", suite, describe("no-sync", quarantineFrom(first))),
+        "findings: nothing new, 1 known");
     assertHas(
         minos(1, "suite", suite, describe("forgets", quarantineFrom(first))),
         "a node restarted, and answered without it");
