@@ -83,7 +83,7 @@ final class SystemDefaults {
     if (defaults.has(FAULTS) && userOptions.world().filter(World::isRemote).isPresent()) {
       List<String> names = new ArrayList<>(NamedFaults.splitNames(defaults.get(FAULTS)));
       names.removeIf(name -> name.startsWith(Fault.Family.CLOCK.label()));
-      defaults = defaults.with(FAULTS, String.join(",", names));
+      defaults = defaults.with(FAULTS, names.isEmpty() ? "none" : String.join(",", names));
     }
     boolean worldSupportsLatency =
         userOptions.withDefaults(defaults).world().filter(World::relaysMessages).isPresent();

@@ -40,7 +40,7 @@ class SystemDefaultsTest {
 
     RunDescription run =
         SystemDefaults.withDefaultsOf(
-            new Opinionated(), RunDescription.parse(Map.of(words[0], words[1])));
+            new Opinionated("available"), RunDescription.parse(Map.of(words[0], words[1])));
 
     assertEquals(
         options,
@@ -50,14 +50,24 @@ class SystemDefaultsTest {
             .collect(Collectors.joining(", ")));
   }
 
-  private static final class Opinionated implements SystemUnderTest {
+  @ParameterizedTest
+  @CsvSource({"'kill,clock-jump', kill", "clock-jump, none", "none, none"})
+  void leave_the_clocks_of_machines_alone(String defaults, String faults) throws BadArguments {
+    RunDescription run =
+        SystemDefaults.withDefaultsOf(
+            new Opinionated(defaults), RunDescription.parse(Map.of("hosts", "db1")));
+
+    assertEquals(faults, run.get(RunOptions.FAULTS));
+  }
+
+  private record Opinionated(String defaultFaults) implements SystemUnderTest {
     @Override
     public Map<String, String> defaultOptions() {
       return Map.of(
           "in",
           "process",
           "faults",
-          "available",
+          defaultFaults,
           "fault-schedule",
           "dense",
           "set",
