@@ -102,7 +102,7 @@ class NightsBenchmarkTest {
     assertTrue(average(Row.SECOND_BUG_NOTICED) >= 0.85);
     // These bounds only guard today's figures against getting worse.
     assertTrue(average(Row.FINDINGS_IN_FIRST_BLOCK) <= 3.2);
-    assertTrue(average(Row.FURTHER_RED_NIGHTS) <= (isHeldOut ? 0.45 : 0.35));
+    assertTrue(average(Row.FURTHER_RED_NIGHTS) <= 0.35);
     assertEquals(1, average(Row.GONE_IN_NEXT_SUITE));
   }
 
