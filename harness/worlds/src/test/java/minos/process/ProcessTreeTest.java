@@ -111,7 +111,8 @@ class ProcessTreeTest {
 
   @Test
   void is_stopped_together_with_the_server_that_its_wrapper_leaves_behind() throws Exception {
-    String server = "trap ': >stopped; exit' TERM; sleep 60 & echo; wait";
+    // The child reports itself: until its exec, it has the shell's handler, and would drop SIGTERM.
+    String server = "trap ': >stopped; exit' TERM; sh -c 'echo; exec sleep 60' & wait";
     LocalProgram wrapper =
         new LocalProgram(List.of("sh", "-c", "sh -c \"$0\"; true", server), folder, Map.of());
     ProcessTree program = ProcessTree.start(wrapper, new ProgramOutput(folder), "n1", false);
