@@ -11,6 +11,11 @@ public sealed interface NodeChange {
   /** The string for the history and faults.json, which {@link NodeChangeParser} reads. */
   String label();
 
+  /** Reads a {@link #label}; the result is {@link Unknown} if the family has no such change. */
+  static NodeChange parse(Fault.Family family, String label) {
+    return NodeChangeParser.parse(family, label);
+  }
+
   record Clock(ClockSetting setting) implements NodeChange {
     @Override
     public String label() {

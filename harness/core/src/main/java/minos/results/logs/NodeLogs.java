@@ -137,15 +137,19 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
       long lastNanos = EARLIEST_NANOS;
       try (LogLineReader in = new LogLineReader(file)) {
         for (String line = in.next(); line != null; line = in.next()) {
+          boolean isSelected = lineFilter.test(line);
+          // After a backward jump, the events in between tell which time a reading means.
           Optional<JsonNode> event =
-              lineFilter.test(line) ? JsonTrees.tryParse(line) : Optional.empty();
+              isSelected || !correction.wasAlwaysAccurate(node)
+                  ? JsonTrees.tryParse(line)
+                  : Optional.empty();
           if (event.isPresent()) {
             Instant timestamp = Instant.ofEpochMilli(event.get().path("time").asLong());
             lastNanos =
                 correction.toRunTime(
                     node, Duration.between(runStart, timestamp).toNanos(), lastNanos);
             Traced noted = new Traced.Noted(lastNanos, node, line);
-            if (eventFilter.test(noted)) {
+            if (isSelected && eventFilter.test(noted)) {
               events.add(noted);
             }
           }
