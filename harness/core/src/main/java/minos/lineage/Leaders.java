@@ -60,6 +60,10 @@ public record Leaders(List<Change> changes) {
     return changes.reversed().stream().filter(it -> it.leads() && it.nanos() <= nanos).findFirst();
   }
 
+  boolean isFirst(Change election) {
+    return electionAt(election.nanos() - 1).isEmpty();
+  }
+
   List<Change> electionsBetween(long from, long to) {
     return changes.stream()
         .filter(it -> it.leads() && it.nanos() > from && it.nanos() <= to)

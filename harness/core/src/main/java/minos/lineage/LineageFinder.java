@@ -16,6 +16,7 @@ import minos.history.Operation;
 import minos.outcome.Cause;
 import minos.outcome.Cause.Station;
 import minos.outcome.Cause.Step;
+import minos.outcome.Symptoms;
 import minos.sighting.MarkSighting;
 import minos.sighting.MarkSighting.Kind;
 
@@ -195,18 +196,39 @@ final class LineageFinder {
             .filter(it -> it < end)
             .max()
             .orElse(wrong.invocation().time());
-    run.crashOf(node, from, end).ifPresent(crash -> steps.add(wentDown(node, crash)));
-    leaders
-        .electionAt(end)
-        .filter(it -> it.nanos() > from || role == AnsweringRole.FORMER_LEADER)
-        .ifPresent(this::addElection);
+    Optional<FaultRecord> crash = run.crashOf(node, from, end);
+    Optional<Leaders.Change> election =
+        leaders
+            .electionAt(end)
+            .filter(it -> it.nanos() > from || role == AnsweringRole.FORMER_LEADER);
+    crash.ifPresent(it -> steps.add(wentDown(node, it)));
+    election.ifPresent(this::addElection);
     add(wrong, Station.ANSWERED, "gave the wrong answer" + role.phrase);
     return toCause(
-        role == AnsweringRole.FORMER_LEADER
-            ? Cause.Kind.FORMER_LEADER_ANSWERED
-            : Cause.Kind.UNEXPLAINED,
+        classOfRoles(counterexample, crash.isPresent(), election),
         /* subject= */ "",
         "the contradiction names no single write to follow");
+  }
+
+  /** One bug should have the same class in a counter as in a register, as far as roles show it. */
+  private Cause.Kind classOfRoles(
+      Counterexample counterexample, boolean hasRestarted, Optional<Leaders.Change> election) {
+    if (role == AnsweringRole.FORMER_LEADER) {
+      return Cause.Kind.FORMER_LEADER_ANSWERED;
+    }
+    if (!Symptoms.isMissingWrite(counterexample.certificate().anomalyName())) {
+      return Cause.Kind.UNEXPLAINED;
+    }
+    if (hasRestarted) {
+      return Cause.Kind.RESTARTED_WITHOUT_IT;
+    }
+    if (role == AnsweringRole.LEADER && election.filter(it -> !leaders.isFirst(it)).isPresent()) {
+      return Cause.Kind.NEW_LEADER_ANSWERED;
+    }
+    // A follower only passes a change on to its leader.
+    return role == AnsweringRole.FOLLOWER && !MissingWrite.isWrite(wrong)
+        ? Cause.Kind.FOLLOWER_ANSWERED
+        : Cause.Kind.UNEXPLAINED;
   }
 
   private static Step wentDown(String node, FaultRecord crash) {

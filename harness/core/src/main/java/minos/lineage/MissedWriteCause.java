@@ -81,6 +81,8 @@ record MissedWriteCause(
     String node = MissingWrite.nodeOf(missing.promise());
     boolean hasLed =
         leaders.electionAt(missing.startNanos()).filter(it -> it.node().equals(node)).isPresent()
+            || leaders.electionsBetween(missing.startNanos(), missing.promisedNanos()).stream()
+                .anyMatch(it -> it.node().equals(node))
             || AnsweringRole.of(missing.promise(), leaders, run) == AnsweringRole.FORMER_LEADER;
     return hasLed
         && leaders
@@ -180,8 +182,7 @@ record MissedWriteCause(
     boolean hasJustAcked =
         election.node().equals(MissingWrite.nodeOf(missing.promise()))
             && sincePromise <= AnsweringRole.NOTICE_DELAY_NANOS;
-    boolean isFirst = leaders.electionAt(election.nanos() - 1).isEmpty();
-    return !(hasJustAcked || isFirst)
+    return !(hasJustAcked || leaders.isFirst(election))
         || run.crashOf(election.node(), missing.startNanos(), election.nanos()).isPresent();
   }
 

@@ -25,10 +25,15 @@ record MissingWrite(Operation write, Operation promise) {
   /** Empty unless the counterexample leaves no doubt about which change is missing. */
   static Optional<MissingWrite> in(Counterexample counterexample, List<Operation> history) {
     Operation wrong = counterexample.refused();
-    List<Operation> earlier =
+    // An answer took effect after its request, and after the request of each change that it shows.
+    long effectFrom =
         counterexample.core().stream()
-            .filter(it -> it.isOk() && end(it) <= wrong.invocation().time())
-            .toList();
+            .filter(it -> isWrite(it) && shows(stateSeenBy(wrong), it))
+            .mapToLong(it -> it.invocation().time())
+            .filter(start -> wrong.result() instanceof Collection<?> && start <= end(wrong))
+            .reduce(wrong.invocation().time(), Math::max);
+    List<Operation> earlier =
+        counterexample.core().stream().filter(it -> it.isOk() && end(it) <= effectFrom).toList();
     if (wrong.f().equals("dequeue")) {
       return skippedEnqueue(counterexample, earlier, history);
     }

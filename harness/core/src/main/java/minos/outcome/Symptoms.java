@@ -59,10 +59,14 @@ public final class Symptoms {
 
   /** Maps all symptoms of a missing write to one signature; see {@link Finding#symptomClass}. */
   static Signature classOf(Signature symptom) {
-    return READ_MISSES_WRITE_RULES.contains(symptom.reason())
-            || MISSING_WRITE_SYMPTOMS.contains(symptom.reason())
+    return isMissingWrite(symptom.reason())
         ? new Signature("missing write", /* frames= */ List.of())
         : symptom;
+  }
+
+  /** Whether an anomaly is a sign of a lost or late write. */
+  public static boolean isMissingWrite(String anomaly) {
+    return READ_MISSES_WRITE_RULES.contains(anomaly) || MISSING_WRITE_SYMPTOMS.contains(anomaly);
   }
 
   /** The read that misses a lost write; empty for other findings. */

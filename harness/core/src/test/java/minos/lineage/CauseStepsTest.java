@@ -171,8 +171,11 @@ class CauseStepsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "UNEXPLAINED | 2-3 n2 kill; 4 n1 leads | n2 answered",
-        "UNEXPLAINED | 5-6 n2 kill; 7 n1 leads | n2 went-down, n1 elected, n2 answered",
+        "UNEXPLAINED | 2-3 n2 kill; 4 n2 leads | n2 answered",
+        "UNEXPLAINED | 5 n2 leads | n2 elected, n2 answered",
+        "NEW_LEADER_ANSWERED | 1 n1 leads; 5 n2 leads | n2 elected, n2 answered",
+        "FOLLOWER_ANSWERED | 2-3 n2 kill; 4 n1 leads | n2 answered",
+        "RESTARTED_WITHOUT_IT | 5-6 n2 kill; 7 n1 leads | n2 went-down, n1 elected, n2 answered",
         "FORMER_LEADER_ANSWERED | 0 n2 leads; 1 n1 leads; 12 n2 resigns | n1 elected, n2 answered",
       })
   void has_only_roles_and_recent_events_for_a_counter(
@@ -183,6 +186,13 @@ class CauseStepsTest {
     assertEquals(kind, cause.kind());
     assertEquals("", cause.subject());
     assertEquals(expected, events(cause));
+  }
+
+  @Test
+  void blames_no_follower_for_a_change_that_it_may_have_passed_on() {
+    RunSketch run = RunSketch.of("1 n1 leads; 2 n1 enqueue 1; 3 n1 dequeue 1; 8-9 n2 dequeue 1 !");
+
+    assertEquals(Cause.Kind.UNEXPLAINED, run.cause().kind());
   }
 
   @Test

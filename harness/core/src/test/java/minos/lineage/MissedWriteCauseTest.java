@@ -103,6 +103,7 @@ class MissedWriteCauseTest {
         "NEW_LEADER_ANSWERED | 6 n3 leads; 12-13 n3 read nil",
         "FOLLOWER_ANSWERED | 6 n3 leads",
         "FORMER_LEADER_ACKED | 4 n2 leads",
+        "FORMER_LEADER_ACKED | 1.5 n3 leads; 2.5 n1 leads; 3.9 n2 leads",
         "HOLDER_ANSWERED | 1.5 n2 leads",
       })
   void depends_on_the_roles_if_all_nodes_had_synced_it(Cause.Kind kind, String events) {

@@ -34,6 +34,9 @@ class MissingWriteTest {
         "none | 1-2 n1 write 1 fail; 3-4 n1 read 1; 8-9 n1 read nil !",
         // 1 was rightly overwritten.
         "none | 1-3 n1 write 1; 3-4 n1 write 2; 8-9 n1 read 2 !",
+        // The read took effect after 2 was requested.
+        "1 by add | 1-3 n1 add 1; 4-5 n1 add 2; 2-9 n1 read [2] !",
+        "none | 1-4.5 n1 add 1; 4-5 n1 add 2; 2-9 n1 read [2] !",
         // Either may be missing.
         "none | 1-2 n1 add 1; 3-4 n1 add 1; 8-9 n1 read 0 !",
       })
