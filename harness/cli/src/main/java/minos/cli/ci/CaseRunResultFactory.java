@@ -17,6 +17,7 @@ import minos.check.aggregate.CheckFindings;
 import minos.check.knossos.SecondOpinion;
 import minos.cluster.KnownBug;
 import minos.cluster.SystemUnderTest;
+import minos.fault.Fault;
 import minos.fault.FaultGroups;
 import minos.fault.FaultRecord;
 import minos.fault.FaultUnavailableException;
@@ -312,13 +313,21 @@ public final class CaseRunResultFactory {
         wasUnavailable(report.finished()));
   }
 
-  /** An overloaded machine, a fault that stayed, or a damaged file would be other causes. */
+  /**
+   * An overloaded machine, a fault that stayed, or a damaged file would be other causes. A change
+   * of members is not: the store must serve with any members, and only a store that serves can undo
+   * it.
+   */
   private static boolean wasUnavailable(FinishedRun finished) {
     Outcome outcome = finished.outcome();
-    return (outcome.hasDoubtFrom(RunCheck.PROGRESS) || outcome.hasDoubtFrom(RunCheck.REPLICAS))
+    List<FaultRecord> stayed =
+        finished.faults().stream().filter(it -> !it.healed() && !it.hitNoNode()).toList();
+    return (outcome.hasDoubtFrom(RunCheck.PROGRESS)
+            || outcome.hasDoubtFrom(RunCheck.REPLICAS)
+            || (outcome.hasDoubtFrom(RunCheck.RECOVERY) && !stayed.isEmpty()))
         && !outcome.hasDoubtFrom(RunCheck.OVERLOAD)
         && !outcome.hasDoubtFrom(RunCheck.DAMAGE)
-        && finished.faults().stream().allMatch(fault -> fault.healed() || fault.hitNoNode());
+        && stayed.stream().allMatch(it -> it.fault().family() == Fault.Family.MEMBERS);
   }
 
   /**
