@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,11 @@ public final class RunCauses {
 
   /** With fewer, the consequences of one bug turn far more of the simulated nights red. */
   private static final int RECURRENCES_MIN = 3;
+
+  /** A wrong acknowledgement is seldom the consequence of an earlier wrong answer. */
+  private static final Set<Cause.Kind> COUNTING_ONCE =
+      Set.of(
+          Cause.Kind.ACKED_UNREPLICATED, Cause.Kind.ACKED_UNSYNCED, Cause.Kind.FORMER_LEADER_ACKED);
 
   private final RunFacts run;
   private final Sight sight;
@@ -97,8 +103,8 @@ public final class RunCauses {
   }
 
   /**
-   * The earliest example of each class that several contradictions have. Without these, a bug that
-   * strikes early in every run would hide all others.
+   * The earliest example of each class that several contradictions have, or that blames the
+   * acknowledgement. Without these, a bug that strikes early in every run would hide all others.
    */
   List<Explained> recurring(List<Counterexample> counterexamples) {
     List<Counterexample> all = inTimeOrder(counterexamples);
@@ -112,7 +118,7 @@ public final class RunCauses {
                 Collectors.groupingBy(
                     it -> it.cause().kind(), LinkedHashMap::new, Collectors.toList()));
     return byKind.values().stream()
-        .filter(it -> it.size() >= RECURRENCES_MIN)
+        .filter(it -> it.size() >= RECURRENCES_MIN || COUNTING_ONCE.contains(it.getFirst().cause().kind()))
         .map(List::getFirst)
         .toList();
   }

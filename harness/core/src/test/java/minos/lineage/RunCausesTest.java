@@ -51,6 +51,13 @@ class RunCausesTest {
   }
 
   @Test
+  void include_a_single_later_one_that_blames_the_acknowledgement() {
+    String late = "4 n1 leads; 5-7 n1 write 3; 6 n2 leads; 8 n2 read nil !";
+
+    assertEquals(List.of("write 3 of key x"), recurringOf(refused(2), late));
+  }
+
+  @Test
   void include_no_later_one_that_is_unexplained() {
     assertEquals(List.of(), recurringOf("1 n1 read 7 !", "2 n1 read 8 !", "3 n1 read 9 !"));
   }
