@@ -1,6 +1,7 @@
 package minos.check;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import minos.check.proof.Reason;
@@ -51,7 +52,7 @@ public record Verdict(
 
   /**
    * Combines verdicts: invalid outranks unknown, which outranks valid. The parts' reasons are
-   * concatenated. Unknown if there are no parts.
+   * concatenated, those of violations first. Unknown if there are no parts.
    */
   public static Verdict of(String checker, List<Verdict> parts) {
     if (parts.isEmpty()) {
@@ -59,7 +60,9 @@ public record Verdict(
     }
     Validity validity = Validity.VALID;
     List<Reason> reasons = new ArrayList<>();
-    for (Verdict part : parts) {
+    Comparator<Verdict> violationsFirst =
+        Comparator.comparing(it -> it.validity() != Validity.INVALID);
+    for (Verdict part : parts.stream().sorted(violationsFirst).toList()) {
       validity = validity.and(part.validity());
       for (Reason reason : Reasons.fromSentences(part.reasons())) {
         reasons.add(Reason.of(reasonPrefix(checker, part), reason));
