@@ -39,7 +39,10 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
       case Certificate.Shrunk it -> new CollectionCertificateCheck(effects, history).check(it);
       case Certificate.Misordered it -> new CollectionCertificateCheck(effects, history).check(it);
       case Certificate.Miscounted it -> new CounterCertificateCheck(model, history).check(it);
-      case Certificate.NoOrder it -> new NoOrderCertificateCheck(model, history).check(it);
+      case Certificate.NoOrder it ->
+          new CollectionCertificateCheck(effects, history).hasImpossibleDuplicate(it.refused())
+              ? CONFIRMED
+              : new NoOrderCertificateCheck(model, history).check(it);
       case Certificate.InProse it -> Optional.of("The explanation is not about a single object.");
     };
   }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import minos.history.Operation;
 import minos.model.Elements;
 import minos.model.GrowOnlySet;
@@ -71,6 +72,19 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
             .allMatch(add -> RealTimeOrder.precedes(certificate.first(), add));
     return errorUnless(
         readShowsMisorder && addsAreOrdered, "The read may have the elements in the right order.");
+  }
+
+  /** A set has no element twice, and a list only as often as it was appended. */
+  boolean hasImpossibleDuplicate(Operation read) {
+    if (!isReadOfAllElements(read)) {
+      return false;
+    }
+    Set<Object> seen = new HashSet<>();
+    return OperationEffects.resultList(read).stream()
+        .filter(element -> element != null && !seen.add(element))
+        .anyMatch(element ->
+            effects.model() instanceof GrowOnlySet
+                || history.stream().filter(it -> effects.mayHaveAdded(it, element)).count() < 2);
   }
 
   /** Whether the read lacks {@code first} or, in a list, has it after {@code second}. */

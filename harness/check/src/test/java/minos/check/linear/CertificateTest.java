@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Counterexample;
 import minos.check.proof.Certificate;
@@ -67,6 +69,34 @@ class CertificateTest {
         new Counter(),
         new HistoryBuilder().invoke(0, "increment", null).ok(0).read(1, 0L));
     assertRule("impossible count", new Counter(), new HistoryBuilder().read(1, 1L));
+  }
+
+  @Test
+  void names_a_duplicate_among_more_concurrent_additions_than_a_search_can_order() {
+    for (String f : List.of("add", "append")) {
+      HistoryBuilder history = new HistoryBuilder();
+      List<Long> read = new ArrayList<>(List.of(7L));
+      for (int process = 0; process < 40; process++) {
+        history.invoke(process, f, (long) process);
+        read.add((long) process);
+      }
+      IntStream.range(0, 40).forEach(history::ok);
+
+      assertRule(
+          "duplicate element",
+          f.equals("add") ? new GrowOnlySet() : new ListAppend(),
+          history.read(0, read));
+    }
+  }
+
+  @Test
+  void does_not_confirm_a_duplicate_that_was_appended_twice() {
+    HistoryBuilder history =
+        new HistoryBuilder().invoke(0, "append", 1L).ok(0).invoke(0, "append", 1L).ok(0);
+    List<Operation> all = history.read(1, List.of(1L, 1L)).history().operations();
+    Certificate claim = new Certificate.NoOrder(all.subList(1, 3), all.getLast(), List.of(), false);
+
+    assertTrue(new CertificateCheck(new ListAppend(), all).findError(claim).isPresent());
   }
 
   @Test

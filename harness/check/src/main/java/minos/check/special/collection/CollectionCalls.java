@@ -26,15 +26,21 @@ import org.jspecify.annotations.Nullable;
  * @param readResults the elements that each completed read returned, in order; empty for other
  *     calls
  * @param reads the completed reads with a result other than nil
+ * @param readsWithDuplicate the reads that have an element twice
  * @param addsByElement for each element, the calls that added it, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record CollectionCalls(
-    Calls calls, int[] elementByCall, int[][] readResults, int[] reads, int[][] addsByElement) {
+    Calls calls,
+    int[] elementByCall,
+    int[][] readResults,
+    int[] reads,
+    BitSet readsWithDuplicate,
+    int[][] addsByElement) {
   static final int NONE = -1;
   private static final int[] NO_ELEMENTS = {};
 
-  /** Collects the calls; empty unless each is an add, or a read of a list without duplicates. */
+  /** Collects the calls; empty unless each is an add, or a read of a list. */
   static Optional<CollectionCalls> of(Calls calls, String addName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
@@ -42,6 +48,7 @@ record CollectionCalls(
     int[][] readResults = new int[calls.size()][];
     int[] reads = new int[calls.size()];
     int readCount = 0;
+    BitSet readsWithDuplicate = new BitSet();
     for (int call = 0; call < elementByCall.length; call++) {
       int op = calls.op()[call];
       String f = calls.f(call);
@@ -52,10 +59,10 @@ record CollectionCalls(
       } else if (!f.equals("read")) {
         return Optional.empty();
       } else if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
-        if (!(columns.values().get(columns.result(op)) instanceof List<?> list)
-            || new HashSet<>(list).size() < list.size()) {
+        if (!(columns.values().get(columns.result(op)) instanceof List<?> list)) {
           return Optional.empty();
         }
+        readsWithDuplicate.set(call, new HashSet<>(list).size() < list.size());
         readResults[call] = toElementNumbers(columns.values(), list, numbers);
         reads[readCount++] = call;
       }
@@ -65,7 +72,12 @@ record CollectionCalls(
             .toArrays();
     return Optional.of(
         new CollectionCalls(
-            calls, elementByCall, readResults, Arrays.copyOf(reads, readCount), addsByElement));
+            calls,
+            elementByCall,
+            readResults,
+            Arrays.copyOf(reads, readCount),
+            readsWithDuplicate,
+            addsByElement));
   }
 
   private static int[] toElementNumbers(Values values, List<?> list, DenseNumbering numbers) {
@@ -178,6 +190,23 @@ record CollectionCalls(
                 : List.of(calls.operation(lateAdd))),
         call,
         lateAdd);
+  }
+
+  /** The contradiction for a read that has an element twice, if all its elements were added. */
+  Contradiction duplicateContradiction(int call, int lastRank) {
+    BitSet seen = new BitSet();
+    BitSet core = new BitSet();
+    core.set(call);
+    for (int element : readResults[call]) {
+      if (seen.get(element)) {
+        IntStream.of(addsByElement[element])
+            .filter(add -> calls.invoked()[add] <= lastRank)
+            .forEach(core::set);
+        break;
+      }
+      seen.set(element);
+    }
+    return Contradiction.noOrder(calls, core, call);
   }
 
   /** The contradiction for two reads, neither of which contains the other. */

@@ -29,16 +29,16 @@ public record GrowingCollectionAlgorithm(
     Calls calls, CollectionCalls collectionCalls, boolean isList) implements SpecializedAlgorithm {
   private static final int NO_POSITION = -1;
 
-  /**
-   * Creates the algorithm; empty if a call is not an add or read, or a read result is not a set.
-   */
+  /** Creates the algorithm; empty if a call is not an add, or a read of all elements. */
   public static Optional<SpecializedAlgorithm> ofSet(Calls calls) {
     return CollectionCalls.of(calls, "add")
         .map(collectionCalls ->
             new GrowingCollectionAlgorithm(calls, collectionCalls, /* isList= */ false));
   }
 
-  /** Creates the algorithm; empty if a value is duplicated, or a call is not an append or read. */
+  /**
+   * Creates the algorithm; empty if a value is appended twice, or a call is not an append or read.
+   */
   public static Optional<SpecializedAlgorithm> ofList(Calls calls) {
     return CollectionCalls.of(calls, "append")
         .filter(collectionCalls ->
@@ -63,6 +63,9 @@ public record GrowingCollectionAlgorithm(
     for (int i = 0; i < reads.length; i++) {
       if (collectionCalls.indexOfElementNotYetAdded(reads[i], lastRank) != CollectionCalls.NONE) {
         return Optional.of(collectionCalls.readBeforeAddContradiction(reads[i], lastRank));
+      }
+      if (collectionCalls.readsWithDuplicate().get(reads[i])) {
+        return Optional.of(collectionCalls.duplicateContradiction(reads[i], lastRank));
       }
       if (i > 0 && !isContainedIn(reads[i - 1], reads[i])) {
         return Optional.of(collectionCalls.incompatibleReads(reads[i - 1], reads[i]));
