@@ -43,7 +43,8 @@ enum AnsweringRole {
     }
     boolean mayLeadUnnoticed =
         leaders.electionsBetween(start, end + NOTICE_DELAY_NANOS).stream()
-            .anyMatch(it -> it.node().equals(node));
+            .anyMatch(
+                it -> it.node().equals(node) && !leaders.resignedBetween(node, end, it.nanos()));
     if (mayLeadUnnoticed) {
       return UNKNOWN;
     }

@@ -70,6 +70,11 @@ public record Leaders(List<Change> changes) {
         .toList();
   }
 
+  /** If so, the node's leadership at the end is a new one, which had not begun at the start. */
+  boolean resignedBetween(String node, long from, long to) {
+    return lastOf(node, to - 1).filter(it -> !it.leads() && it.nanos() > from).isPresent();
+  }
+
   /** The last that was heard of a node's leadership, up to a time. */
   Optional<Change> lastOf(String node, long nanos) {
     return changes.reversed().stream()

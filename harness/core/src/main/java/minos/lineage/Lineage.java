@@ -18,7 +18,7 @@ import minos.sighting.MarkSighting.Kind;
 /** Where one write was, from its request to the wrong answer. In doubt, a node may have had it. */
 final class Lineage {
   /** Too short for a node to restart and serve a request. */
-  private static final long ANSWER_DELAY_NANOS = 10_000_000;
+  static final long ANSWER_DELAY_NANOS = 10_000_000;
 
   private final RunFacts run;
   private final MissingWrite missing;

@@ -203,6 +203,7 @@ record MissedWriteCause(
     long end = MissingWrite.end(wrong);
     return leaders.electionsBetween(end, end + AnsweringRole.NOTICE_DELAY_NANOS).stream()
         .filter(it -> it.node().equals(answerer()))
+        .filter(it -> !leaders.resignedBetween(it.node(), end, it.nanos()))
         .findFirst();
   }
 
@@ -253,11 +254,14 @@ record MissedWriteCause(
   }
 
   Optional<FaultRecord> crashOf(String node) {
-    // A crash cannot take what arrives after it.
+    // A crash cannot take what arrives after it, or what the node acknowledges after its restart.
+    if (lineage.gotFromClient(node)) {
+      long acked = MissingWrite.end(missing.write()) - Lineage.ANSWER_DELAY_NANOS;
+      return run.crashOf(node, Math.max(acked, missing.startNanos()), MissingWrite.end(wrong));
+    }
     long from =
         lineage
             .certain(MarkSighting.Kind.RECEIVED, node)
-            .filter(any -> !lineage.gotFromClient(node))
             .map(MarkSighting::nanos)
             .orElse(missing.startNanos());
     return run.crashOf(node, from, MissingWrite.end(wrong));

@@ -118,7 +118,8 @@ public final class RunCauses {
                 Collectors.groupingBy(
                     it -> it.cause().kind(), LinkedHashMap::new, Collectors.toList()));
     return byKind.values().stream()
-        .filter(it -> it.size() >= RECURRENCES_MIN || COUNTING_ONCE.contains(it.getFirst().cause().kind()))
+        .filter(it ->
+            it.size() >= RECURRENCES_MIN || COUNTING_ONCE.contains(it.getFirst().cause().kind()))
         .map(List::getFirst)
         .toList();
   }

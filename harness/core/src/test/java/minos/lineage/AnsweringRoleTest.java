@@ -30,6 +30,7 @@ class AnsweringRoleTest {
         "FOLLOWER | 1 n2 leads; 9.3 n3 leads",
         // A replaced leader that still claims to lead.
         "FORMER_LEADER | 1 n1 leads; 8 n2 leads; 12 n1 resigns",
+        "FORMER_LEADER | 1 n1 leads; 8 n2 leads; 9.1 n1 resigns; 9.2 n1 leads",
         "UNKNOWN | 1 n1 leads; 8.5 n2 leads; 12 n1 resigns",
         "FOLLOWER | 1 n1 leads; 5 n2 leads; 6 n1 resigns",
         "FOLLOWER | 1 n1 leads; 3-4 n1 kill; 5 n2 leads",

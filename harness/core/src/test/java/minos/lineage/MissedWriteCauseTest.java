@@ -43,6 +43,7 @@ class MissedWriteCauseTest {
         "ACKED_UNSYNCED | 6-7 n2 kill",
         "ACKED_UNSYNCED | 6-7 n1 kill",
         "HOLDER_ANSWERED | 6-7 n3 kill",
+        "HOLDER_ANSWERED | 2.5-3 n1 kill",
         "ACKED_UNSYNCED | 3 n2 WRITTEN 1; 6 n2 LOST_POWER 1",
         "HOLDER_ANSWERED | 3 n2 WRITTEN 1; 6-7 n1 kill",
         "RESTARTED_WITHOUT_IT | 3 n2 WRITTEN 1; 6-7 n2 kill",
