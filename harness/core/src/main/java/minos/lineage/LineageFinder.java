@@ -49,6 +49,7 @@ final class LineageFinder {
             .filter(it -> run.hasUniqueValues() || run.markOf(it.write()).isPresent());
     return refusedWrite()
         .or(() -> repeatedWrite(missing))
+        .or(this::repeatedEnqueue)
         .or(() -> OvertakenCas.in(counterexample, run, this::lineageOf).map(this::overtakenCas))
         .or(() -> missing.map(this::missedWrite))
         .orElseGet(() -> rolesAlone(counterexample));
@@ -121,6 +122,32 @@ final class LineageFinder {
           add(wrong, Station.ANSWERED, "answered with it" + role.phrase);
           return following(Cause.Kind.APPLIED_TWICE, older, ofOlder);
         });
+  }
+
+  /** An element that was taken twice, and that its node had written twice. */
+  private Optional<Cause> repeatedEnqueue() {
+    Operation enqueue =
+        shownWrites().filter(it -> it.f().equals("enqueue")).findFirst().orElse(null);
+    if (enqueue == null || !sight.writesOnce() || !wasTakenBefore(enqueue)) {
+      return Optional.empty();
+    }
+    Lineage lineage = lineageOf(enqueue);
+    return lineage
+        .repeatAt(MissingWrite.nodeOf(wrong))
+        .map(repeat -> {
+          String phrase = "wrote it to " + repeat.place() + " again";
+          steps.add(new Step(repeat.nanos(), repeat.node(), Station.WRITTEN_AGAIN, phrase));
+          add(wrong, Station.ANSWERED, "answered with it again" + role.phrase);
+          return following(Cause.Kind.APPLIED_TWICE, enqueue, lineage);
+        });
+  }
+
+  private boolean wasTakenBefore(Operation enqueue) {
+    return run.history().stream()
+        .filter(it -> it.isOk() && !it.equals(wrong) && Objects.equals(it.key(), wrong.key()))
+        .anyMatch(it ->
+            MissingWrite.end(it) <= MissingWrite.end(wrong)
+                && MissingWrite.shows(MissingWrite.stateSeenBy(it), enqueue));
   }
 
   private Cause overtakenCas(OvertakenCas found) {

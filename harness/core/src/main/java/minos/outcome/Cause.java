@@ -38,7 +38,8 @@ public record Cause(
         "error handling; 'fail' in the description"),
     APPLIED_TWICE(
         "a value was stored twice",
-        "an answer has a value twice, or a node wrote an old value again after a newer one",
+        "an answer has a value twice, or a node wrote it again after a newer one, or before it was"
+            + " dequeued twice",
         "retries, replay"),
     CAS_OVERTAKEN(
         "a compare-and-set succeeded after another write",

@@ -188,6 +188,22 @@ class CauseStepsTest {
     assertEquals(expected, events(cause));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true | 3 n1 WRITTEN_AGAIN 1; 5 n1 dequeue 1",
+        "false | 3 n2 WRITTEN_AGAIN 1; 5 n1 dequeue 1",
+        "false | 3 n1 WRITTEN_AGAIN 1; 5 n1 dequeue 1 on-y",
+        "false | 5 n1 dequeue 1",
+      })
+  void is_stored_twice_if_an_element_was_written_and_taken_twice(boolean isTwice, String events) {
+    RunSketch run =
+        RunSketch.watched("1-4 n1 enqueue 1; 2 n1,n2 WRITTEN 1; 8-9 n1 dequeue 1 !", events);
+
+    assertEquals(isTwice, run.cause().kind() == Cause.Kind.APPLIED_TWICE);
+  }
+
   @Test
   void blames_no_follower_for_a_change_that_it_may_have_passed_on() {
     RunSketch run = RunSketch.of("1 n1 leads; 2 n1 enqueue 1; 3 n1 dequeue 1; 8-9 n2 dequeue 1 !");
