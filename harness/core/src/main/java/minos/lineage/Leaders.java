@@ -70,7 +70,7 @@ public record Leaders(List<Change> changes) {
         .toList();
   }
 
-  /** If so, the node's leadership at the end is a new one, which had not begun at the start. */
+  /** Whether a node ceased to lead within a period, and did not lead again before its end. */
   boolean resignedBetween(String node, long from, long to) {
     return lastOf(node, to - 1).filter(it -> !it.leads() && it.nanos() > from).isPresent();
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
+import minos.check.proof.Certificate;
 import minos.fault.FaultRecord;
 import minos.history.Operation;
 import minos.outcome.Cause;
@@ -243,7 +244,9 @@ final class LineageFinder {
     if (role == AnsweringRole.FORMER_LEADER) {
       return Cause.Kind.FORMER_LEADER_ANSWERED;
     }
-    if (!Symptoms.isMissingWrite(counterexample.certificate().anomalyName())) {
+    // A search that finds no order does not tell whether anything is missing.
+    if (counterexample.certificate() instanceof Certificate.NoOrder
+        || !Symptoms.isMissingWrite(counterexample.certificate().anomalyName())) {
       return Cause.Kind.UNEXPLAINED;
     }
     if (hasRestarted) {

@@ -97,7 +97,7 @@ public final class RunCauses {
     Cause ofSmallest =
         explain(Collections.min(counterexamples, Comparator.comparingInt(it -> it.core().size())));
     return Optional.of(
-        ofSmallest.kind() == first.kind()
+        ofSmallest.kind() == first.kind() || saysNothing(first)
             ? ofSmallest
             : first.withRemark("the smallest contradiction is another one"));
   }
@@ -131,9 +131,13 @@ public final class RunCauses {
         .filter(it -> it.certificate().anomalyName().equals(anomaly))
         .limit(NEAR_FIRST_MAX)
         .map(this::explain)
-        .filter(it -> it.kind() != Cause.Kind.UNEXPLAINED || !it.subject().isEmpty())
+        .filter(it -> !saysNothing(it))
         .findFirst()
         .orElseGet(() -> explain(all.getFirst()));
+  }
+
+  private static boolean saysNothing(Cause cause) {
+    return cause.kind() == Cause.Kind.UNEXPLAINED && cause.subject().isEmpty();
   }
 
   private Cause explain(Counterexample counterexample) {

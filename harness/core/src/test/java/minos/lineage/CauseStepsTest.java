@@ -180,12 +180,23 @@ class CauseStepsTest {
       })
   void has_only_roles_and_recent_events_for_a_counter(
       Cause.Kind kind, String events, String expected) {
-    Cause cause =
-        RunSketch.of("2-4 n1 add 1; 8-9 n2 read 0 !", events).withRepeatedValues().cause();
+    Cause cause = counter(events).causeOf("lost additions");
 
     assertEquals(kind, cause.kind());
     assertEquals("", cause.subject());
     assertEquals(expected, events(cause));
+  }
+
+  @Test
+  void blames_no_new_leader_unless_the_anomaly_says_that_something_is_missing() {
+    RunSketch run = counter("1 n1 leads; 5 n2 leads");
+
+    assertEquals(Cause.Kind.UNEXPLAINED, run.cause().kind());
+    assertEquals(Cause.Kind.UNEXPLAINED, run.causeOf("more than was added").kind());
+  }
+
+  private static RunSketch counter(String events) {
+    return RunSketch.of("2-4 n1 add 1; 8-9 n2 read 0 !", events).withRepeatedValues();
   }
 
   @ParameterizedTest
@@ -208,7 +219,7 @@ class CauseStepsTest {
   void blames_no_follower_for_a_change_that_it_may_have_passed_on() {
     RunSketch run = RunSketch.of("1 n1 leads; 2 n1 enqueue 1; 3 n1 dequeue 1; 8-9 n2 dequeue 1 !");
 
-    assertEquals(Cause.Kind.UNEXPLAINED, run.cause().kind());
+    assertEquals(Cause.Kind.UNEXPLAINED, run.causeOf("taken twice").kind());
   }
 
   @Test

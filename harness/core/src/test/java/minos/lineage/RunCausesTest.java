@@ -44,6 +44,13 @@ class RunCausesTest {
   }
 
   @Test
+  void begin_with_the_smallest_contradiction_if_none_like_the_first_names_a_write() {
+    String vague = "1 n1 add 1; 2 n1 add 1; 3 n1 read [7,7] !";
+
+    assertEquals("write 6 of key y", firstOf(vague, refused(6)));
+  }
+
+  @Test
   void include_a_later_one_only_if_three_contradictions_have_its_class() {
     assertEquals(
         List.of("write 7 of key y"), recurringOf(MISSED, refused(9), refused(7), refused(11)));

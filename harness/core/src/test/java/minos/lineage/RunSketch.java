@@ -174,6 +174,12 @@ final class RunSketch {
         wrong(), List.of(), new Certificate.NoOrder(core, wrong(), List.of(), false));
   }
 
+  /** The cause if the checker has named the anomaly. */
+  Cause causeOf(String anomaly) {
+    Certificate named = new Certificate.InProse(anomaly, counterexample().core(), "It is wrong.");
+    return LineageFinder.causeOf(new Counterexample(wrong(), List.of(), named), facts(), sight());
+  }
+
   Cause cause() {
     return LineageFinder.causeOf(counterexample(), facts(), sight());
   }
