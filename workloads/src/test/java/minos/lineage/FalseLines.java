@@ -64,7 +64,8 @@ final class FalseLines {
                   it.equals(step.detail())
                       || (it.contains("snapshot") && step.detail().contains("snapshot")));
       case SKIPPED -> !hadIt(node, nanos + 1);
-      case WRITTEN_AGAIN -> !truth.diskAt(node, nanos - 1).files().isEmpty();
+      // Both copies may be written in the same instant.
+      case WRITTEN_AGAIN -> after.isRepeated();
       case SYNCED -> after.isDurable();
       case ACKNOWLEDGED -> hasTrueCounts(step);
       case DISCARDED -> after.files().isEmpty();

@@ -48,8 +48,12 @@ public final class TrueState {
     LEADS
   }
 
-  /** The files that have the value, and whether it would survive a power loss. */
-  public record DiskState(Set<String> files, boolean isDurable) {}
+  /**
+   * The files that have the value, and whether it would survive a power loss.
+   *
+   * @param isRepeated whether one file has it more than once
+   */
+  public record DiskState(Set<String> files, boolean isRepeated, boolean isDurable) {}
 
   /** Looks at the disks at each of the moments, and ends after the last one. */
   public TrueState(RunnableTest run, long number, NavigableSet<Long> moments, List<Op> history)
@@ -121,25 +125,28 @@ public final class TrueState {
     Disk durable = (Disk) field(cache, "backingDisk");
     Map<?, ?> openFiles = (Map<?, ?>) field(cache, "openFiles");
     Set<String> files = new TreeSet<>();
+    boolean isRepeated = false;
     boolean isDurable = false;
     try {
       for (String name : cache.names()) {
         // Opening a file in the cache would change what a later power loss does.
-        if (hasValue(openFiles.containsKey(name) ? cache.open(name) : durable.open(name))) {
+        String text = textOf(openFiles.containsKey(name) ? cache.open(name) : durable.open(name));
+        if (text.contains(needle)) {
           files.add(name);
+          isRepeated |= text.indexOf(needle) < text.lastIndexOf(needle);
         }
       }
       for (String name : durable.names()) {
-        isDurable |= hasValue(durable.open(name));
+        isDurable |= textOf(durable.open(name)).contains(needle);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new DiskState(files, isDurable);
+    return new DiskState(files, isRepeated, isDurable);
   }
 
-  private boolean hasValue(Disk.File file) throws IOException {
-    return hasValue(file.read(0, (int) file.size()));
+  private static String textOf(Disk.File file) throws IOException {
+    return new String(file.read(0, (int) file.size()), StandardCharsets.ISO_8859_1);
   }
 
   private boolean hasValue(byte[] bytes) {
