@@ -5,51 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import minos.time.Polling;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script {@code minos}, in a home of its own, before a JDK and a Maven that only say so. */
 @DisplayName("The launcher")
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
-class LauncherTest {
-  private static final String JAR = "workloads/target/minos.jar";
-
-  @TempDir Path home;
-  private boolean isCi = true;
-
-  @BeforeEach
-  void makeHome() throws IOException {
-    Files.copy(Path.of("../minos"), home.resolve("minos"));
-    write("pom.xml", "");
-    write("workloads/pom.xml", "");
-    write("workloads/src/main/Main.java", "");
-    Files.copy(Path.of("build"), home.resolve("workloads/build"));
-    write("jdk/release", "JAVA_VERSION=\"21.0.1\"\n");
-    script("jdk/bin/java", "echo \"java $*\"");
-    script("bin/mvn", "echo $* >> built", "sleep 0.2", "mkdir -p workloads/target", "touch " + JAR);
-  }
-
+class LauncherTest extends LauncherFixture {
   @Test
   void builds_before_the_first_start_only() throws Exception {
     assertTrue(said(start()).contains(JAR + " run"));
@@ -161,95 +137,6 @@ class LauncherTest {
     assertFalse(Files.exists(home.resolve("built")));
   }
 
-  @Test
-  void starts_with_the_loaded_classes_of_this_build_only() throws Exception {
-    Path program = unpack();
-    String minos = program.resolve("bin/minos").toString();
-    Path classes = program.resolve("minos-21.0.1.jsa");
-    Files.write(classes, new byte[] {(byte) 0xa8, (byte) 0xab, 0x0b, (byte) 0xf0});
-
-    said(start("", minos));
-    boolean kept = Files.exists(classes);
-    FileTime age = Files.getLastModifiedTime(program.resolve("minos.jar"));
-    write("opt/minos/minos.jar", "");
-    Files.setLastModifiedTime(program.resolve("minos.jar"), age);
-    said(start("", minos));
-
-    assertTrue(kept);
-    assertFalse(Files.exists(classes));
-  }
-
-  @Test
-  void keeps_the_loaded_classes_with_the_tools_of_macOS_and_BusyBox() throws Exception {
-    Path program = unpack();
-    String minos = program.resolve("bin/minos").toString();
-    Path classes = Files.writeString(program.resolve("minos-21.0.1.jsa"), "classes");
-    script("bin/od", "echo '          f00baba8      '");
-    script("bin/find", "exit 1");
-
-    said(start("", minos));
-    boolean kept = Files.exists(classes);
-    Files.setLastModifiedTime(classes, FileTime.from(Instant.now().minusSeconds(60)));
-    script("bin/stat", "case $2 in %Z) echo 2 ;; *) echo 1 ;; esac");
-    said(start("", minos));
-
-    assertTrue(kept);
-    assertFalse(Files.exists(classes));
-  }
-
-  @Test
-  void makes_an_AOT_cache_once_and_lets_no_command_wait_for_it() throws Exception {
-    Path program = unpackWithJdkThatMakes("AOTCacheOutput");
-    String minos = program.resolve("bin/minos").toString();
-    ProcessBuilder withOwnOption = command("", minos);
-    withOwnOption.environment().put("JAVA_TOOL_OPTIONS", "-Xshare:off");
-    isCi = false;
-
-    assertFalse(said(start("", minos)).contains("AOTCache"));
-    assertFalse(said(start("", minos)).contains("AOTCache"));
-    finishTraining(program.resolve("minos-25.0.1.aot"));
-    String said = said(start("", minos));
-
-    assertEquals(1, builds());
-    assertTrue(Files.readString(home.resolve("built")).contains("-XX:-AOTRecordTraining"));
-    assertTrue(said.contains("-XX:AOTCache=" + program.resolve("minos-25.0.1.aot")), said);
-    assertFalse(said.matches("(?s).*[Ss]hare.*"), said);
-    assertFalse(said(withOwnOption.start()).contains("AOTCache"));
-    said(start("", minos, "check"));
-    finishTraining(program.resolve("minos-25.0.1-check.aot"));
-    assertTrue(said(start("", minos, "check")).contains("minos-25.0.1-check.aot"));
-    assertTrue(said(start("", minos, "check", "--json")).contains("minos-25.0.1.aot"));
-  }
-
-  @Test
-  void takes_the_older_archive_if_the_JDK_makes_no_AOT_cache() throws Exception {
-    Path program = unpackWithJdkThatMakes("ArchiveClassesAtExit");
-    isCi = false;
-    said(start("", program.resolve("bin/minos").toString()));
-    finishTraining(program.resolve("minos-25.0.1.jsa"));
-
-    String said = said(start("", program.resolve("bin/minos").toString()));
-
-    assertTrue(said.contains("minos-25.0.1.jsa") && !said.contains("AOTCache"), said);
-  }
-
-  /** Its training lasts until {@link #finishTraining}. */
-  private Path unpackWithJdkThatMakes(String option) throws IOException {
-    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
-    script(
-        "jdk/bin/java",
-        "for word; do case $word in -XX:" + option + "=*)",
-        "while [ -e minos ] && [ ! -e finish ]; do sleep 0.05; done",
-        "printf '\\242\\253\\013\\360' > \"${word#*=}\"; echo \"$*\" >> built ;; esac; done",
-        "echo \"java $*\"");
-    return unpack().toRealPath();
-  }
-
-  private void finishTraining(Path archive) throws IOException {
-    write("finish", "");
-    assertTrue(Polling.until(Duration.ofSeconds(60), () -> Files.exists(archive)));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "run, false",
@@ -341,60 +228,5 @@ class LauncherTest {
     write("opt/minos/lib/library.jar", "damaged");
     write("opt/minos/minos-21.0.1.jsa.tmp/began", "");
     assertEquals(255, start("", minos).waitFor());
-  }
-
-  private Path unpack() throws IOException {
-    write("opt/minos/minos.jar", "");
-    Path launcher = home.resolve("opt/minos/bin/minos");
-    Files.createDirectory(launcher.getParent());
-    Files.copy(Path.of("../minos"), launcher);
-    return home.resolve("opt/minos");
-  }
-
-  private Process start() {
-    return start("");
-  }
-
-  private Process start(String classPath) {
-    return start(classPath, "sh", "minos");
-  }
-
-  private Process start(String classPath, String... minos) {
-    try {
-      return command(classPath, minos).start();
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private ProcessBuilder command(String classPath, String... minos) {
-    List<String> words = new ArrayList<>(List.of(minos));
-    words.add("run");
-    ProcessBuilder command = new ProcessBuilder(words).directory(home.toFile());
-    command.environment().keySet().removeIf(name -> name.matches("CI|.*JAVA.*_OPTIONS"));
-    // Otherwise each start would leave a process that makes the archive of classes.
-    command.environment().put("CI", isCi ? "true" : "");
-    command.environment().put("MINOS_CP", classPath);
-    command.environment().put("MINOS_JAVA_HOME", home.resolve("jdk").toString());
-    command.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
-    return command.redirectErrorStream(true);
-  }
-
-  private static String said(Process process) throws IOException {
-    return new String(process.getInputStream().readAllBytes(), UTF_8);
-  }
-
-  private long builds() throws IOException {
-    return Files.readAllLines(home.resolve("built")).size();
-  }
-
-  private void script(String name, String... lines) throws IOException {
-    write(name, "#!/bin/sh\n" + String.join("\n", lines) + "\n");
-    assertTrue(home.resolve(name).toFile().setExecutable(true));
-  }
-
-  private void write(String name, String content) throws IOException {
-    Files.createDirectories(home.resolve(name).getParent());
-    Files.writeString(home.resolve(name), content);
   }
 }
