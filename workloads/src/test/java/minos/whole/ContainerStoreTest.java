@@ -2,6 +2,7 @@ package minos.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -116,6 +117,27 @@ class ContainerStoreTest {
       assertNull(idle.getContainerId());
       assertTrue(running.isRunning());
     }
+  }
+
+  @Test
+  void leaves_no_node_running_if_another_fails_to_start() {
+    AtomicInteger created = new AtomicInteger();
+    nodes
+        .getFirst()
+        .withCreateContainerCmdModifier(command -> {
+          throw new IllegalStateException("no such node");
+        });
+    nodes
+        .getLast()
+        .withCreateContainerCmdModifier(command -> {
+          Polling.pause(Duration.ofSeconds(2));
+          created.incrementAndGet();
+        });
+
+    assertThrows(ClusterFailed.class, () -> start(store()));
+
+    assertEquals(1, created.get(), "a start is still under way");
+    assertNull(nodes.getLast().getContainerId());
   }
 
   @Test

@@ -1,11 +1,15 @@
 package minos.testcontainers;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import minos.cluster.ClusterFailed;
 import minos.host.ParallelTasks;
 import org.testcontainers.DockerClientFactory;
@@ -14,7 +18,6 @@ import org.testcontainers.containers.ContainerState;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.lifecycle.Startable;
-import org.testcontainers.lifecycle.Startables;
 
 /** The containers of a user's test. Minos stops a container only if Minos started it. */
 sealed interface UserContainers {
@@ -44,8 +47,28 @@ sealed interface UserContainers {
       cleanUps.add(() -> stop(List.copyOf(toStart)));
       // Start all together, since a server may need its peers to become ready. Separate start()
       // calls would also duplicate shared dependencies.
-      Startables.deepStart(unstarted.stream()).join();
+      startAll(unstarted, new HashMap<>()).join();
       return containers.stream().map(GenericContainer::getContainerId).toList();
+    }
+
+    /**
+     * Starts each after its dependencies, and completes when no start is under way. {@code
+     * Startables.deepStart} completes at the first failure, so the clean-up would miss containers
+     * that start later.
+     */
+    private static CompletableFuture<Void> startAll(
+        Collection<? extends Startable> startables,
+        Map<Startable, CompletableFuture<Void>> starts) {
+      for (Startable each : startables) {
+        if (!starts.containsKey(each)) {
+          starts.put(
+              each,
+              startAll(each.getDependencies(), starts)
+                  .thenRunAsync(each::start, Thread.ofPlatform().daemon()::start));
+        }
+      }
+      return CompletableFuture.allOf(
+          startables.stream().map(starts::get).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
