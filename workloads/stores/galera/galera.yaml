@@ -31,7 +31,7 @@ templates:
   init.sql: |
     SET SESSION wsrep_on = OFF;
     CREATE DATABASE IF NOT EXISTS minos;
-    CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'minos';
+    CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'only-for-tests';
     GRANT ALL ON minos.* TO minos;
     GRANT RELOAD ON *.* TO minos;
   # All members begin with the same data, as after a stop of the whole cluster. So none needs a copy at its first start.
@@ -62,8 +62,8 @@ ports: [client, group, {transfer: optional}, {copy: optional}]
 member: "{address}:{group}"
 start: {within: 90s}
 takeover: 10s # the others go on without a member after 5 s
-ready: {command: "mariadb --no-defaults -h {address} -P {client} -u minos -pminos -e 'SELECT 1 FROM information_schema.global_status WHERE variable_name = \"wsrep_cluster_size\" AND variable_value >= 3'", ok: {status: 0, has: "1"}}
-client: {jdbc: "jdbc:mariadb://{address}:{client}/minos", user: minos, password: minos}
+ready: {command: "mariadb --no-defaults -h {address} -P {client} -u minos -ponly-for-tests -e 'SELECT 1 FROM information_schema.global_status WHERE variable_name = \"wsrep_cluster_size\" AND variable_value >= 3'", ok: {status: 0, has: "1"}}
+client: {jdbc: "jdbc:mariadb://{address}:{client}/minos", user: minos, password: only-for-tests}
 faults:
-  flush: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -pminos -e 'FLUSH LOCAL TABLES; FLUSH LOCAL ENGINE LOGS'
-  backup-lock: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -pminos -e 'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT; BACKUP STAGE END'
+  flush: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -ponly-for-tests -e 'FLUSH LOCAL TABLES; FLUSH LOCAL ENGINE LOGS'
+  backup-lock: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -ponly-for-tests -e 'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT; BACKUP STAGE END'

@@ -15,7 +15,7 @@ templates:
     innodb-buffer-pool-size=16M
   init.sql: |
     CREATE DATABASE IF NOT EXISTS minos;
-    CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'minos';
+    CREATE USER IF NOT EXISTS minos IDENTIFIED BY 'only-for-tests';
     GRANT ALL ON minos.* TO minos;
     GRANT RELOAD ON *.* TO minos;
 prepare: |
@@ -29,9 +29,9 @@ prepare: |
 command: mariadbd --defaults-file={data}/my.cnf --init-file={data}/init.sql
 ports: [client]
 start: {within: 60s}
-client: {jdbc: "jdbc:mariadb://{address}:{client}/minos", user: minos, password: minos}
+client: {jdbc: "jdbc:mariadb://{address}:{client}/minos", user: minos, password: only-for-tests}
 promises: {txn: snapshot-isolation}
 faults:
-  flush: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -pminos -e 'FLUSH LOCAL TABLES; FLUSH LOCAL ENGINE LOGS'
-  backup-lock: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -pminos -e 'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT; BACKUP STAGE END'
-  optimize: mariadb-check --no-defaults --skip-ssl -h {address} -P {client} -u minos -pminos --optimize minos
+  flush: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -ponly-for-tests -e 'FLUSH LOCAL TABLES; FLUSH LOCAL ENGINE LOGS'
+  backup-lock: mariadb --no-defaults --skip-ssl -h {address} -P {client} -u minos -ponly-for-tests -e 'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT; BACKUP STAGE END'
+  optimize: mariadb-check --no-defaults --skip-ssl -h {address} -P {client} -u minos -ponly-for-tests --optimize minos
