@@ -93,6 +93,8 @@ record Installation(Path program, Path home) {
     builder.environment().keySet().removeIf(name -> name.startsWith("MINOS_"));
     builder.environment().remove("XDG_CACHE_HOME");
     builder.environment().put("HOME", home.toString());
+    // Otherwise a process would still write the archive of classes while the home is removed.
+    builder.environment().put("CI", "true");
     builder.environment().put("MINOS_JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + home);
     Process process = builder.start();
