@@ -62,7 +62,10 @@ final class SetFullCheck {
     this.readInvocations = reads.stream().mapToInt(history::invokedAt).toArray();
   }
 
-  /** The observations of an element since its last add was invoked. */
+  /**
+   * The observations of an element since its first add was invoked. Jepsen starts over with each
+   * add, so that a repeated one hides a loss.
+   */
   private static final class ElementTrace {
     private final Object element;
     private final int addInvokedAt;
@@ -114,7 +117,7 @@ final class SetFullCheck {
     } else if (!isCompletion) {
       Object element = history.nonNullArgument(operation);
       additions.recordAdd(operation);
-      traces.put(element, new ElementTrace(element, history.invokedAt(operation)));
+      traces.putIfAbsent(element, new ElementTrace(element, history.invokedAt(operation)));
     } else if (history.isOk(operation)) {
       markKnown(Objects.requireNonNull(traces.get(history.nonNullArgument(operation))), operation);
     }

@@ -196,6 +196,19 @@ class AggregateChecksTest {
     assertTrue(verdict.reasons().stream().allMatch(reason -> reason.endsWith(".")));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1 add 1; 1 info; 0 read; 0 ok [2]",
+        "1 add 1; 1 fail; 0 read; 0 ok [2]",
+        "0 read; 0 ok [2]; 1 add 1; 1 ok"
+      })
+  void find_the_loss_of_an_element_that_is_added_again(String rest) {
+    Verdict verdict = check("set-full", "0 add 1; 0 ok; 0 add 2; 0 ok; " + rest);
+
+    assertEquals(Validity.INVALID, verdict.validity());
+  }
+
   @Test
   void say_in_words_what_is_lost_and_show_it() {
     Verdict verdict =

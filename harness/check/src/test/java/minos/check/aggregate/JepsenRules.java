@@ -38,7 +38,10 @@ final class JepsenRules {
     return invalidIf(lost || !arguments(history, "add").containsAll(last));
   }
 
-  /** For each element, what the reads show that ended after its addition began. */
+  /**
+   * For each element, what the reads show that ended after its first addition began. Jepsen takes
+   * the last one, and so overlooks a loss before it.
+   */
   static Validity setFull(History history, boolean linearizable) {
     boolean anyLost = false;
     boolean anyStable = false;
@@ -46,7 +49,7 @@ final class JepsenRules {
     for (Object element : arguments(history, "add")) {
       List<Operation> adds =
           all(history, "add").filter(add -> element.equals(argument(add))).toList();
-      long added = adds.getLast().invocation().index();
+      long added = adds.getFirst().invocation().index();
       List<Operation> reads = ok(history, "read").filter(read -> end(read) > added).toList();
       List<Operation> present =
           reads.stream().filter(read -> list(read).contains(element)).toList();
