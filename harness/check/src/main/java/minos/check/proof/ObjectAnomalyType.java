@@ -26,7 +26,7 @@ enum ObjectAnomalyType {
       Certificate.UnwrittenValue.class,
       it -> it.writes().stream().anyMatch(Operation::isFailed),
       it ->
-          Reason.of("%s, but %s was %s only by an operation that failed: %s")
+          Reason.of("%s, but by then %s had been %s only by an operation that failed: %s")
               .formatted(
                   phrase(it.reader()),
                   value(it.value()),
@@ -151,7 +151,7 @@ enum ObjectAnomalyType {
       "taken twice",
       Certificate.RemovedTooOften.class,
       it ->
-          Reason.of("%s, but %s was added only %s")
+          Reason.of("%s, but by then %s had been added only %s")
               .formatted(
                   formatList(it.removals()), value(it.value()), formatTimes(it.timesAdded()))),
   HELD_BY_TWO(
@@ -245,6 +245,16 @@ enum ObjectAnomalyType {
       it ->
           Reason.of("%s and %s: the same elements in different orders")
               .formatted(phrase(it.one()), phrase(it.other()))),
+  NO_PREFIX(
+      "reads that exclude each other",
+      Certificate.IncompatibleReads.class,
+      it ->
+          OperationEffects.hasAllElementsOf(it.one(), it.other())
+              || OperationEffects.hasAllElementsOf(it.other(), it.one()),
+      it ->
+          Reason.of(
+                  "%s and %s: neither is a prefix of the other, but the list only grows at its end")
+              .formatted(phrase(it.one()), phrase(it.other()))),
   INCOMPATIBLE_READS(
       "reads that exclude each other",
       Certificate.IncompatibleReads.class,
@@ -302,7 +312,7 @@ enum ObjectAnomalyType {
       Certificate.NoOrder.class,
       it -> OperationEffects.duplicateElement(it.refused(), it.operations()).isPresent(),
       it ->
-          Reason.of("%s, which has %s more often than it was added")
+          Reason.of("%s, which has %s more often than it had been added")
               .formatted(
                   phrase(it.refused()),
                   value(

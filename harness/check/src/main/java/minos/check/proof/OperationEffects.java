@@ -81,7 +81,11 @@ record OperationEffects(Model<?> model) {
 
   /** Whether two reads found the same elements in any order. */
   static boolean haveSameElements(Operation one, Operation other) {
-    return new HashSet<>(resultList(one)).equals(new HashSet<>(resultList(other)));
+    return hasAllElementsOf(one, other) && hasAllElementsOf(other, one);
+  }
+
+  static boolean hasAllElementsOf(Operation read, Operation otherRead) {
+    return new HashSet<Object>(resultList(read)).containsAll(resultList(otherRead));
   }
 
   /** Whether the operation definitely saw the value, either as its result or as an element. */

@@ -54,14 +54,14 @@ class ObjectAnomalyTypeTest {
               ObjectAnomalyType.DIRTY_READ,
               new Register(),
               "0 write 2, 0 fail, 1 read, 1 ok 2",
-              "dirty read: process 1 read 2 (ops 2-3), but 2 was written only by an operation that"
-                  + " failed: process 0, ops 0-1."),
+              "dirty read: process 1 read 2 (ops 2-3), but by then 2 had been written only by an"
+                  + " operation that failed: process 0, ops 0-1."),
           new Example(
               ObjectAnomalyType.DIRTY_READ,
               new FifoQueue(),
               "0 enqueue 2, 0 fail, 1 dequeue, 1 ok 2",
-              "dirty read: process 1 dequeued 2 (ops 2-3), but 2 was enqueued only by an operation"
-                  + " that failed: process 0, ops 0-1."),
+              "dirty read: process 1 dequeued 2 (ops 2-3), but by then 2 had been enqueued only by"
+                  + " an operation that failed: process 0, ops 0-1."),
           new Example(
               ObjectAnomalyType.WRONG_TYPE,
               new Register(),
@@ -199,7 +199,7 @@ class ObjectAnomalyTypeTest {
               new FifoQueue(),
               "0 enqueue 1, 0 ok, 1 dequeue, 1 ok 1, 2 dequeue, 2 ok 1",
               "taken twice: process 1 dequeued 1 (ops 2-3) and process 2 dequeued 1 (ops 4-5),"
-                  + " but 1 was added only once."),
+                  + " but by then 1 had been added only once."),
           new Example(
               ObjectAnomalyType.HELD_BY_TWO,
               new FencedLock(),
@@ -283,6 +283,13 @@ class ObjectAnomalyTypeTest {
               "reads that exclude each other: process 2 read [1, 2] (ops 2-3) and process 3 read"
                   + " [2, 1] (ops 4-5): the same elements in different orders."),
           new Example(
+              ObjectAnomalyType.NO_PREFIX,
+              new ListAppend(),
+              "0 append 1, 1 append 2, 2 read, 3 read, 2 ok [1], 3 ok [2, 1], 0 ok, 1 ok",
+              "reads that exclude each other: process 2 read [1] (ops 2-4) and process 3 read [2,"
+                  + " 1] (ops 3-5): neither is a prefix of the other, but the list only grows at"
+                  + " its end."),
+          new Example(
               ObjectAnomalyType.INCOMPATIBLE_READS,
               new GrowOnlySet(),
               "0 add 1, 1 add 2, 2 read, 3 read, 2 ok [1], 3 ok [2], 0 ok, 1 ok",
@@ -325,7 +332,7 @@ class ObjectAnomalyTypeTest {
               new ListAppend(),
               "0 append 1, 0 ok, 1 read, 1 ok [1, 1]",
               "duplicate element: process 1 read [1, 1] (ops 2-3), which has 1 more often than it"
-                  + " was added."),
+                  + " had been added."),
           new Example(
               ObjectAnomalyType.WRONG_STATE,
               new Counter(),
