@@ -78,10 +78,20 @@ final class LineageFinder {
                         && MissingWrite.shows(MissingWrite.stateSeenBy(it), write)))
         .findFirst()
         .map(write -> {
-          add(write, Station.ACKNOWLEDGED, "refused it");
+          addFailure(write);
           add(wrong, Station.ANSWERED, "answered with it" + role.phrase);
           return following(Cause.Kind.REFUSED_WRITE_APPLIED, write, lineageOf(write));
         });
+  }
+
+  /** If the history names no node, the client may have given up by itself. */
+  private void addFailure(Operation write) {
+    if (MissingWrite.nodeOf(write).isEmpty()) {
+      long end = MissingWrite.end(write);
+      steps.add(new Step(end, "the client", Station.ACKNOWLEDGED, "reported a failure"));
+    } else {
+      add(write, Station.ACKNOWLEDGED, "refused it");
+    }
   }
 
   /** A value that an answer has twice, or that was written again on top of the missing write. */

@@ -37,7 +37,7 @@ public record Cause(
         "an answer has the value of a write that had failed",
         "error handling; 'fail' in the description"),
     APPLIED_TWICE(
-        "a value was stored twice",
+        "a value appeared twice",
         "an answer has a value twice, or a node wrote it again after a newer one, or before it was"
             + " dequeued twice",
         "retries, replay"),

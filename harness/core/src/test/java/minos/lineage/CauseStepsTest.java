@@ -56,6 +56,18 @@ class CauseStepsTest {
   }
 
   @Test
+  void says_that_a_write_was_refused_only_if_the_history_names_a_node() {
+    String noNode = "";
+    String events = "2-4 %s write 1 fail; 10-11 n2 read 1 !";
+
+    Cause atNode = RunSketch.of(events.formatted("n1")).cause();
+    Cause anywhere = RunSketch.of(events.formatted(noNode)).cause();
+
+    assertEquals("refused it", detail(atNode, Station.ACKNOWLEDGED));
+    assertEquals("reported a failure", detail(anywhere, Station.ACKNOWLEDGED));
+  }
+
+  @Test
   void says_where_Minos_was_blind() {
     assertTrue(RunSketch.of(MISSED).cause().blindSpot().contains("in links or files:"));
     assertTrue(
