@@ -35,6 +35,9 @@ class ReleaseTest {
     assumeTrue(Files.exists(Path.of("/usr/bin/git")), "no git");
     Files.createDirectories(home.resolve(".ci"));
     Files.copy(Path.of("../../.ci/release"), home.resolve(".ci/release"));
+    String tools = Files.readString(Path.of("../../.ci/tools"));
+    write(".ci/tools", tools.replace("/usr/lib/jvm", home.resolve("jvm").toString()));
+    writeJdk("default", "21.0.1");
     write("pom.xml", "<project>\n  <version>1.2.3</version>\n</project>\n");
     write("CHANGELOG.md", "# Changelog\n\n## 1.2.3 - 2026-12-31\n\n- new\n\n## 1.2.2\n");
     write("bin/mvn", "#!/bin/sh\nprintf '" + BUILT.replace("\n", "\\n") + "'\nexit 7\n");
@@ -88,6 +91,30 @@ class ReleaseTest {
         run(".ci/release", "--draft"));
   }
 
+  @Test
+  void is_refused_before_the_build_without_a_JDK_21() throws Exception {
+    writeJdk("default", "17.0.15");
+    commit();
+
+    assertRefused(home.resolve("default") + " is no JDK 21 or later; set JAVA_HOME to one");
+  }
+
+  @Test
+  void is_built_with_another_JDK_if_the_default_is_too_old() throws Exception {
+    writeJdk("default", "17.0.15");
+    writeJdk("jvm/new", "25");
+    write("bin/mvn", "#!/bin/sh\necho $JAVA_HOME\nexit 7\n");
+    commit();
+
+    assertEquals(new Result(7, home.resolve("jvm/new") + "\n"), run(".ci/release"));
+  }
+
+  private void writeJdk(String folder, String version) throws IOException {
+    write(folder + "/release", "JAVA_VERSION=\"" + version + "\"\n");
+    write(folder + "/bin/javac", "");
+    assertTrue(home.resolve(folder + "/bin/javac").toFile().setExecutable(true));
+  }
+
   private void assertRefused(String why) throws Exception {
     assertEquals(new Result(1, "release: " + why + "\n"), run(".ci/release"));
   }
@@ -103,6 +130,7 @@ class ReleaseTest {
     ProcessBuilder builder =
         new ProcessBuilder(List.of(command)).directory(home.toFile()).redirectErrorStream(true);
     builder.environment().merge("PATH", home.resolve("bin") + ":", (path, bin) -> bin + path);
+    builder.environment().put("JAVA_HOME", home.resolve("default").toString());
     builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
     Process process = builder.start();
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);
