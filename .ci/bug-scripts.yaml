@@ -20,8 +20,8 @@ scenarios:
   - { name: "RATIS-1995, fixed", system: ratis@3.2.0, fault-script: ../workloads/stores/ratis/bug-1995.json }
   - { name: "SOFAJRaft 480, affected", system: sofa-jraft@1.3.2, fault-script: ../workloads/stores/sofa-jraft/bug-480.json, expect: invalid, attempts: 3 }
   - { name: "SOFAJRaft 480, fixed", system: sofa-jraft@1.3.3, fault-script: ../workloads/stores/sofa-jraft/bug-480.json }
-  - { name: "SOFAJRaft 605, affected", system: sofa-jraft@1.3.7, fault-script: ../workloads/stores/sofa-jraft/bug-605.json, recovery: 30s, expect: invalid, attempts: 3 }
-  - { name: "SOFAJRaft 605, fixed", system: sofa-jraft@1.3.8, fault-script: ../workloads/stores/sofa-jraft/bug-605.json, recovery: 30s }
+  - { name: "SOFAJRaft 605, affected", system: sofa-jraft@1.3.7, fault-script: ../workloads/stores/sofa-jraft/bug-605.json, time: 33s, recovery: 30s, expect: invalid, attempts: 3 }
+  - { name: "SOFAJRaft 605, fixed", system: sofa-jraft@1.3.8, fault-script: ../workloads/stores/sofa-jraft/bug-605.json, time: 33s, recovery: 30s }
   - { name: "jgroups-raft e63f4b0, affected", system: jgroups-raft@1.0.12, fault-script: ../workloads/stores/jgroups-raft/bug-e63f4b0.json, workload: read-write, nodes: 5, time: 70s, rate: 10, recovery: 30s, expect: invalid, attempts: 3 }
   - { name: "jgroups-raft e63f4b0, fixed", system: jgroups-raft@1.0.13, fault-script: ../workloads/stores/jgroups-raft/bug-e63f4b0.json, workload: read-write, nodes: 5, time: 70s, rate: 10, recovery: 30s }
   - { name: "jgroups-raft 251, affected", system: jgroups-raft@1.0.12, fault-script: ../workloads/stores/jgroups-raft/bug-251.json, workload: read-write, nodes: 5, time: 45s, rate: 10, expect: invalid, attempts: 3 }
