@@ -74,6 +74,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     for (YamlFields defaults : root.sections("defaults")) {
       defaults.requireKnownKeys(names);
       values.putAll(parser.explicitOptions(defaults));
+      if (values.containsKey(FAULT_SCRIPT)) {
+        values.remove(FAULTS);
+      }
     }
     return parser;
   }

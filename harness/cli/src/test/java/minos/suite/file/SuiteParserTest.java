@@ -114,6 +114,15 @@ class SuiteParserTest {
         suite.scenarios().getFirst().command());
   }
 
+  @Test
+  void names_no_default_faults_beside_a_script_of_its_defaults() throws Exception {
+    Suite own = read("suite: s\nscenarios: [{ name: a, fault-script: 1.json }]\n");
+
+    Suite shared = read("suite: s\ndefaults: { fault-script: 1.json }\nscenarios: [{ name: a }]\n");
+
+    assertEquals(own.scenarios().getFirst().command(), shared.scenarios().getFirst().command());
+  }
+
   @ParameterizedTest(name = "{1}")
   @CsvSource(
       delimiter = '|',
