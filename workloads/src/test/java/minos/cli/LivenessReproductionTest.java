@@ -33,7 +33,7 @@ class LivenessReproductionTest {
 
     String again = minos(command).text();
 
-    assertTrue(again.contains("caught by liveness: " + FINDING), again);
+    assertTrue(again.contains("caught by liveness: The nodes did not recover: " + FINDING), again);
   }
 
   @Test

@@ -36,7 +36,9 @@ class ShrinkUnseenFlawTest {
     assertEquals(ExitCode.VALID, run.exitCode(), run.text());
     assertTrue(report.contains("Shrunk from "), report);
     assertTrue(
-        least.text().contains("but the nodes violated their protocol (" + RULE + ")"),
+        least
+            .text()
+            .contains("happens: The nodes violated an invariant of their protocol, " + RULE),
         least.text());
     for (EmbeddedCommandLine.Result wrong : List.of(least, again, judged)) {
       assertEquals(ExitCode.INVALID, wrong.exitCode(), wrong.text());

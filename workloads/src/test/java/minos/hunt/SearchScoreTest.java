@@ -14,7 +14,8 @@ import minos.generate.Seed;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.FlawVisibility;
 import minos.raft.flaw.Flaws;
-import minos.run.ParallelRuns;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -49,11 +50,15 @@ class SearchScoreTest {
     assumeTrue(row.contains(System.getProperty("rows", "")));
     Map<String, Double> secondsByFlaw = new TreeMap<>();
 
-    ParallelRuns.runInOrder(
-        flaws(share.equals("held-out")),
-        Runtime.getRuntime().availableProcessors(),
-        flaw -> secondsPerCatch(flaw, store.equals("slow")),
-        (flaw, seconds) -> secondsByFlaw.put(flaw, seconds.orThrow(Exception.class)));
+    new TestRunner()
+        .<String, Double, Exception>runInOrder(
+            flaws(share.equals("held-out")).iterator(),
+            Footprint.SIMULATED,
+            flaw -> () -> secondsPerCatch(flaw, store.equals("slow")),
+            (flaw, seconds, nanos) -> {
+              secondsByFlaw.put(flaw, seconds);
+              return true;
+            });
 
     double score =
         Math.exp(secondsByFlaw.values().stream().mapToDouble(Math::log).average().orElseThrow());

@@ -37,6 +37,7 @@ import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.RunOptions;
 import minos.run.Workload;
+import minos.run.series.TestRunner;
 import minos.systems.RaftKv;
 import minos.time.RealTime;
 import minos.workload.ObjectWorkloads;
@@ -188,7 +189,9 @@ class CauseAgainstTrueStateTest {
             TRIALS_MAX,
             Duration.ofMinutes(10),
             EnumSet.of(BugDetector.HISTORY));
-    return new Hunt(new RaftKv(), WORKLOADS, test(flaw), settings).run(1, row -> {}).getFirst();
+    return new Hunt(new RaftKv(), WORKLOADS, test(flaw), settings)
+        .run(new TestRunner(1), row -> {})
+        .getFirst();
   }
 
   private static minos.run.Test test(String flaw) {

@@ -67,7 +67,7 @@ class AbortedRunTest {
           @Override
           public void onStatus(RunStatus status) {
             if (!status.faults().isEmpty()) {
-              running.getFirst().abort();
+              running.getFirst().cancel();
             }
           }
         };

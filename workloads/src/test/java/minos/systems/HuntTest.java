@@ -21,6 +21,7 @@ import minos.hunt.Trial;
 import minos.hunt.TrialConditions;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
+import minos.run.series.TestRunner;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -41,7 +42,8 @@ class HuntTest {
 
   @Test
   void catches_a_flaw_as_often_as_asked() throws Exception {
-    FlawResult flawed = hunt(List.of("CL01"), 2, PLENTY).run(1, row -> {}).getFirst();
+    FlawResult flawed =
+        hunt(List.of("CL01"), 2, PLENTY).run(new TestRunner(1), row -> {}).getFirst();
 
     assertEquals(2, flawed.caught(), flawed::toString);
     assertTrue(
@@ -57,7 +59,7 @@ class HuntTest {
 
     List<FlawResult> rows =
         hunt(List.of(Hunt.NO_FLAW, "CL01"), 9, Duration.ofNanos(1))
-            .run(1, row -> told.add(row.flaw()));
+            .run(new TestRunner(1), row -> told.add(row.flaw()));
 
     assertEquals(List.of("none", "CL01"), told);
     assertEquals(0, rows.getFirst().trials());
@@ -70,7 +72,7 @@ class HuntTest {
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
         hunt(new Hunt.Settings(List.of(Hunt.NO_FLAW), GROUNDS, 1, runs, PLENTY, judges))
-            .run(1, row -> {})
+            .run(new TestRunner(1), row -> {})
             .getFirst();
 
     assertEquals(runs, correct.trials(), correct::toString);
@@ -86,7 +88,7 @@ class HuntTest {
     Set<BugDetector> judges = EnumSet.allOf(BugDetector.class);
     FlawResult correct =
         hunt(new Hunt.Settings(List.of(Hunt.NO_FLAW), drawn, 1, 50, PLENTY, judges))
-            .run(1, row -> {})
+            .run(new TestRunner(1), row -> {})
             .getFirst();
 
     assertEquals(50, correct.trials());
@@ -96,8 +98,8 @@ class HuntTest {
   @Test
   void sees_the_same_trials_however_many_flaws_are_hunted_at_once() throws Exception {
     List<String> flaws = List.of("CL01", "RD01");
-    List<FlawResult> alone = hunt(flaws, 1, PLENTY).run(1, row -> {});
-    List<FlawResult> together = hunt(flaws, 1, PLENTY).run(2, row -> {});
+    List<FlawResult> alone = hunt(flaws, 1, PLENTY).run(new TestRunner(1), row -> {});
+    List<FlawResult> together = hunt(flaws, 1, PLENTY).run(new TestRunner(2), row -> {});
 
     assertEquals(alone.getFirst().conditions(), together.getFirst().conditions());
     assertEquals(alone.getLast().firstExample(), together.getLast().firstExample());
@@ -105,7 +107,8 @@ class HuntTest {
 
   @Test
   void goes_on_until_the_history_alone_has_caught_what_clients_can_see() throws Exception {
-    FlawResult flawed = hunt(List.of("RD01"), 1, PLENTY).run(1, row -> {}).getFirst();
+    FlawResult flawed =
+        hunt(List.of("RD01"), 1, PLENTY).run(new TestRunner(1), row -> {}).getFirst();
 
     assertEquals(
         1, flawed.catchesByDetector().getOrDefault(BugDetector.HISTORY, 0L), flawed::toString);
@@ -115,19 +118,22 @@ class HuntTest {
   @Test
   void says_which_judge_was_the_first_to_see_what() throws Exception {
     FlawResult flawed =
-        swarm("ST01", EnumSet.allOf(BugDetector.class)).run(1, row -> {}).getFirst();
+        swarm("ST01", EnumSet.allOf(BugDetector.class))
+            .run(new TestRunner(1), row -> {})
+            .getFirst();
 
     FlawResult.Example example = flawed.firstExample().orElseThrow();
     assertEquals(BugDetector.INVARIANT, example.firstDetector(), flawed::toString);
     assertTrue(
-        example.report().startsWith("Entries must be durable before they are acknowledged: "),
+        example.report().contains(", Entries must be durable before they are acknowledged: "),
         example::report);
     assertEquals(Set.of(BugDetector.INVARIANT), flawed.firstCatchesByDetector().keySet());
   }
 
   @Test
   void asks_only_the_judges_that_may_catch() throws Exception {
-    FlawResult flawed = swarm("CL01", EnumSet.of(BugDetector.HISTORY)).run(1, row -> {}).getFirst();
+    FlawResult flawed =
+        swarm("CL01", EnumSet.of(BugDetector.HISTORY)).run(new TestRunner(1), row -> {}).getFirst();
 
     assertEquals(Set.of(BugDetector.HISTORY), flawed.catchesByDetector().keySet());
   }
@@ -157,7 +163,8 @@ class HuntTest {
   @Test
   @Tag("nightly")
   void has_clients_that_wait_until_a_leader_gives_up_its_office() throws Exception {
-    FlawResult flawed = swarm("CL07", EnumSet.of(BugDetector.HISTORY)).run(1, row -> {}).getFirst();
+    FlawResult flawed =
+        swarm("CL07", EnumSet.of(BugDetector.HISTORY)).run(new TestRunner(1), row -> {}).getFirst();
 
     assertEquals(1, flawed.caught(), flawed::toString);
   }

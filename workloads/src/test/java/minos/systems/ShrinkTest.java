@@ -22,6 +22,7 @@ import minos.outcome.stack.Signature;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
 import minos.run.loop.SimulatedRun;
+import minos.run.series.TestRunner;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RecordedSchedules;
 import minos.shrink.RunSchedule;
@@ -74,11 +75,19 @@ class ShrinkTest {
             .orElseThrow();
     assertEquals(BugDetector.HISTORY, found.reproducer().detector());
     AtomicInteger trials = new AtomicInteger();
+    TestRunner runner = new TestRunner(1);
 
     RunSchedule least =
         new Shrinker(
                 found.schedule(),
-                new SimulatedTrials(found.reproducer(), () -> trials.incrementAndGet() > TRIALS, 1),
+                new SimulatedTrials(
+                    it -> {
+                      if (trials.incrementAndGet() >= TRIALS) {
+                        runner.stop();
+                      }
+                      return found.reproducer().test(it);
+                    },
+                    runner),
                 true,
                 false,
                 (what, before, after, runs) -> {})

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
@@ -64,6 +65,30 @@ class NoPassBesideViolationTest {
         both.contains("findings: 1 new, 1 known")
             && both.contains("shows as: an acknowledged write was lost"),
         both);
+  }
+
+  @Test
+  void is_like_several_runs_which_count_an_accepted_finding_as_no_failure_and_no_pass()
+      throws IOException {
+    acceptStaleReads();
+    Files.writeString(folder.resolve(description), STORE + "quarantine: [" + quarantine + "]");
+
+    assertTrue(run(2, "stale", "--runs=2").contains("0 unknown, 2 quarantined;"));
+    assertTrue(run(1, "stale drop", "--runs=2").contains("2 invalid"));
+    assertTrue(run(1, "stale").contains(STALE_READS + " is quarantined until 2999-01-01"));
+  }
+
+  private String run(int exitCode, String bugs, String... arguments) throws IOException {
+    Files.writeString(folder.resolve("bugs"), bugs);
+    List<String> words =
+        new ArrayList<>(
+            List.of("run", "--workload=read-write", "--faults=none", "--nodes=1", "--time=1s"));
+    words.add("--program=" + folder.resolve(description));
+    words.add("--results=" + folder.resolve("results"));
+    words.addAll(List.of(arguments));
+    EmbeddedCommandLine.Result result = EmbeddedCommandLine.execute(words);
+    assertEquals(exitCode, result.exitCode(), result.text());
+    return result.text();
   }
 
   @Test

@@ -5,12 +5,17 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import minos.run.series.Job;
+import minos.run.series.TestRunner;
 
 /**
  * Handles Ctrl-C and other termination signals. Uses reflection, since {@code sun.misc.Signal} is
  * nonstandard. If that class is missing, Ctrl-C ends Minos at once.
  */
 public final class InterruptHandlers {
+  public static final String NO_FURTHER_RUN = "no further run starts";
+
   private static final List<String> SIGNALS = List.of("INT", "TERM", "HUP");
 
   private InterruptHandlers() {}
@@ -61,29 +66,26 @@ public final class InterruptHandlers {
     }
   }
 
-  /** The first signal stops the work, the second aborts it and exits, the third halts. */
-  static void installStopThenAbort(Runnable stop, Runnable abort) {
+  /**
+   * The first signal stops the runner, the second removes its clusters and exits, the third halts.
+   *
+   * @param onStop what the user is told will happen after the first
+   */
+  public static void install(TestRunner runner, Consumer<String> warn, String onStop) {
     install(
-        stop,
         () -> {
-          abort.run();
+          warn.accept("stopping: " + onStop + " (Ctrl-C again to abort)");
+          runner.stop();
+        },
+        () -> {
+          warn.accept(
+              "aborting: removing the cluster (Ctrl-C again to exit at once; the next run removes"
+                  + " it then)");
+          runner.activeRuns().forEach(Job::removeCluster);
           // Exit instead of halt, so that the shutdown hook removes containers that are still
           // starting.
           System.exit(ExitCode.FAILED);
         },
         () -> Runtime.getRuntime().halt(ExitCode.FAILED));
-  }
-
-  /**
-   * Like {@link #installStopThenAbort}, for a series of runs: after the first signal, no further
-   * run starts.
-   */
-  public static void installForSeries(Console console, Runnable stop, Runnable abort) {
-    installStopThenAbort(
-        () -> {
-          console.complain("stopping: no further run starts (Ctrl-C again to abort)");
-          stop.run();
-        },
-        abort);
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
+import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -98,14 +99,18 @@ public final class Main {
     return runReportingErrors(console, List.of(args), () -> dispatch(console, extensions, args));
   }
 
-  /** Runs the caller's picocli command object with these options. */
-  public static int execute(Console console, Object command, List<String> options) {
-    CommandLine cli = new CommandLine(new Minos()).addSubcommand(command);
-    // The first argument is the name of the only subcommand.
-    List<String> args = new ArrayList<>(cli.getSubcommands().keySet());
-    args.addAll(options);
+  /** Does the work of a command, and returns its exit code. A failure is printed as one line. */
+  public static int perform(Console console, Callable<Integer> work) {
     return runReportingErrors(
-        console, args, () -> configure(cli, console).execute(args.toArray(String[]::new)));
+        console,
+        List.of(),
+        () -> {
+          try {
+            return work.call();
+          } catch (Exception e) {
+            return reportFailure(console, e);
+          }
+        });
   }
 
   private static int runReportingErrors(Console console, List<String> args, IntSupplier command) {
@@ -267,14 +272,19 @@ public final class Main {
   private static int reportBadArguments(
       Console console, ParameterException error, String... arguments) {
     SafeExecution.learnSecrets(List.of(arguments));
-    String message = String.valueOf(error.getMessage()).lines().findFirst().orElse("bad arguments");
-    if (error instanceof UnmatchedArgumentException unmatched) {
-      message += suggestion(unmatched);
-    }
+    String message = describe(error);
     reportNoVerdict(console, CiReportFiles.of(List.of(arguments)), message);
     String command = error.getCommandLine().getCommandSpec().qualifiedName(" ");
     console.complain(message + " (see: " + command + " --help)");
     return ExitCode.BAD_ARGUMENTS;
+  }
+
+  /** One line on a mistake in a command line. */
+  public static String describe(ParameterException error) {
+    String message = String.valueOf(error.getMessage()).lines().findFirst().orElse("bad arguments");
+    return error instanceof UnmatchedArgumentException unmatched
+        ? message + suggestion(unmatched)
+        : message;
   }
 
   private static String suggestion(UnmatchedArgumentException unmatched) {

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import minos.check.online.LinearizabilityMonitor.Progress;
 import minos.execution.RunListener;
 import minos.results.RunFolder;
@@ -98,24 +100,57 @@ public final class StatusLine implements RunListener {
   }
 
   @Override
-  public void onWarning(String message) {
+  public synchronized void onWarning(String message) {
     clear();
     console.complain(message);
   }
 
-  /** Shows only warnings, for many runs in parallel. */
-  public RunListener warningsOnly() {
-    StatusLine delegate = this;
+  /**
+   * For one of several runs at a time: shows its warnings always, and the rest while it has its
+   * turn.
+   */
+  RunListener during(BooleanSupplier hasTurn) {
+    Supplier<RunListener> shown = () -> hasTurn.getAsBoolean() ? this : RunListener.NONE;
     return new RunListener() {
       @Override
-      public synchronized void onWarning(String message) {
-        delegate.onWarning(message);
+      public void onFolder(RunFolder folder) {
+        shown.get().onFolder(folder);
+      }
+
+      @Override
+      public void onPhase(String description) {
+        shown.get().onPhase(description);
+      }
+
+      @Override
+      public void at(String step, String progress) {
+        shown.get().at(step, progress);
+      }
+
+      @Override
+      public void onStatus(RunStatus status) {
+        shown.get().onStatus(status);
+      }
+
+      @Override
+      public void onCheckProgress(Progress progress) {
+        shown.get().onCheckProgress(progress);
+      }
+
+      @Override
+      public void notice(String message) {
+        shown.get().notice(message);
+      }
+
+      @Override
+      public void onWarning(String message) {
+        StatusLine.this.onWarning(message);
       }
     };
   }
 
   /** Clears the line. */
-  public void clear() {
+  public synchronized void clear() {
     if (shownLength > 0) {
       console.print("\r" + " ".repeat(shownLength) + "\r");
       shownLength = 0;
@@ -177,7 +212,7 @@ public final class StatusLine implements RunListener {
     return clock.getAsLong() - startNanos < INITIAL_SILENCE_NANOS;
   }
 
-  private void show(String text) {
+  private synchronized void show(String text) {
     lastShownNanos = clock.getAsLong();
     if (!isTerminal()) {
       console.say(text);

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -16,7 +16,8 @@ import minos.cli.EchoingWriter;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.Main;
-import minos.cli.run.RunCommand;
+import minos.cli.run.RunArguments;
+import minos.cli.run.TestLauncher;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.run.RunDescription;
@@ -93,10 +94,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     RunDescription description = description(extensions);
     List<String> options = new ArrayList<>(List.of("--results", annotation.results()));
     options.addAll(List.of(annotation.options()));
-    StringBuilder reportLinks = new StringBuilder();
-    // An IDE shows the URI of a report as a link.
-    Consumer<Path> addLink =
-        folder -> reportLinks.append("  report  " + folder.resolve("report.html").toUri() + "\n");
+    List<Path> reportedRuns = new ArrayList<>();
     // The command line cannot refer to a store that a test method creates.
     boolean isRepeatable = annotation.store().isEmpty();
     // Also echo the output live, since a run may take minutes.
@@ -104,10 +102,23 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     PrintWriter writer = new PrintWriter(output);
     Console console =
         new Console(writer, writer, /* live= */ false, /* colour= */ false, Minos.COLUMNS);
-    RunCommand command = new RunCommand(console, extensions, description, isRepeatable, addLink);
-    int exitCode = Main.execute(console, command, options);
+    int exitCode =
+        Main.perform(
+            console,
+            () -> {
+              TestLauncher launcher =
+                  new TestLauncher(console, extensions, RunArguments.parse(options), isRepeatable);
+              int code = launcher.launch(description);
+              reportedRuns.addAll(launcher.reportedRuns());
+              return code;
+            });
     writer.flush();
     if (exitCode != ExitCode.VALID) {
+      // An IDE shows the URI of a report as a link.
+      String reportLinks =
+          reportedRuns.stream()
+              .map(folder -> "  report  " + folder.resolve("report.html").toUri() + "\n")
+              .collect(Collectors.joining());
       String repeatHint = "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
       throw new AssertionError(output + (isRepeatable ? "" : repeatHint) + reportLinks);
     }
@@ -152,7 +163,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     try {
       return extensions.system(system).worlds().contains(World.SIM);
     } catch (BadArguments e) {
-      return false; // The command reports the unknown name.
+      return false; // The launcher reports the unknown name.
     }
   }
 

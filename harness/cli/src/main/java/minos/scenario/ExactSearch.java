@@ -49,7 +49,7 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
                 job.recorded().faults(),
                 job.workload(),
                 job.system(),
-                job.deadline()::hasExpired);
+                job.runner()::isOver);
     Optional<Reproduction> withRecordedSeed = atSeedOffset.apply(0);
     boolean triesExtraSeeds =
         test.faults().timing().isDense()
@@ -78,9 +78,7 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
   @Override
   public Shrinker begin() {
     job.listener().onExactStart(reproduction);
-    SimulatedTrials trials =
-        new SimulatedTrials(
-            reproduction.reproducer(), this::isTimeUp, Runtime.getRuntime().availableProcessors());
+    SimulatedTrials trials = new SimulatedTrials(reproduction.reproducer(), job.runner());
     return new Shrinker(
         original(),
         trials,
@@ -141,6 +139,6 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
 
   @Override
   public boolean isTimeUp() {
-    return job.deadline().hasExpired();
+    return job.runner().isOver();
   }
 }

@@ -17,11 +17,11 @@ import minos.results.RecordedRun;
 import minos.results.Scenario;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.series.TestRunner;
 import minos.shrink.FailedRun;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RealTrials;
 import minos.shrink.RunSchedule;
-import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
 import minos.shrink.WantedBug;
 import minos.suite.finding.Symptom;
@@ -31,7 +31,7 @@ public record RunShrinker(
     RecordedRun recorded,
     Workload workload,
     SystemUnderTest system,
-    ShrinkDeadline deadline,
+    TestRunner runner,
     Listener listener) {
 
   /** Receives the progress. */
@@ -40,7 +40,7 @@ public record RunShrinker(
 
     default void onExactStart(FailureReproducer.Reproduction reproduction) {}
 
-    default void onTimedStart(FailedRun<?> original, Finding finding, int parallelism) {}
+    default void onTimedStart(FailedRun<?> original, Finding finding) {}
 
     @Override
     default void onReduction(
@@ -91,7 +91,7 @@ public record RunShrinker(
       throws FileAccessException, ClusterFailed {
     try (TemporaryResultsFolder folder = TemporaryResultsFolder.create()) {
       Optional<ShrinkSearch> search =
-          deadline.hasExpired()
+          runner.isOver()
               ? Optional.empty()
               : timedSearch(isRecorded, Optional.of(symptom.signature()), folder);
       if (search.isPresent()) {
@@ -112,7 +112,7 @@ public record RunShrinker(
       Predicate<Finding> isWanted, Optional<Signature> identity, TemporaryResultsFolder folder)
       throws FileAccessException {
     Optional<Finding> finding =
-        TimedSearch.recheckFindings(recorded, workload, deadline).stream()
+        TimedSearch.recheckFindings(recorded, workload, runner).stream()
             .filter(isWanted)
             .findFirst();
     return finding.isEmpty()

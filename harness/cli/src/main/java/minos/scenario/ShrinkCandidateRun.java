@@ -167,6 +167,16 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
 
   @Override
   public void cancel() {
-    execution.abort();
+    execution.cancel();
+  }
+
+  @Override
+  public boolean isStarting() {
+    return execution.isStarting();
+  }
+
+  @Override
+  public void removeCluster() {
+    execution.removeCluster();
   }
 }

@@ -11,7 +11,6 @@ import minos.check.Limits;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.SystemUnderTest;
-import minos.cluster.World;
 import minos.execution.TemporaryResultsFolder;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
@@ -24,11 +23,12 @@ import minos.run.RunChecker;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 import minos.shrink.FailedRun;
 import minos.shrink.RealTrials;
 import minos.shrink.RecordedSchedules;
 import minos.shrink.RunSchedule;
-import minos.shrink.ShrinkDeadline;
 import minos.shrink.Shrinker;
 import minos.shrink.WantedBug;
 
@@ -70,8 +70,8 @@ public final class TimedSearch implements ShrinkSearch {
             // If the run chose the node of each operation, a replay would miss the leader whenever
             // another node is elected.
             /* keepsOperations= */ !job.system().clientsSwitchNodes(),
-            parallelism(job.system(), test),
-            job.deadline(),
+            Footprint.of(test, job.system()),
+            job.runner(),
             schedule -> new ShrinkCandidateRun(context, schedule),
             job.listener());
   }
@@ -84,9 +84,9 @@ public final class TimedSearch implements ShrinkSearch {
    * Returns the findings of a run. Rechecks the history, since the stored verdict only references
    * the contradicting operations.
    */
-  static List<Finding> recheckFindings(
-      RecordedRun recorded, Workload workload, ShrinkDeadline deadline) throws FileAccessException {
-    Duration halfOfBudget = Duration.ofNanos(deadline.budgetNanos() / 2);
+  static List<Finding> recheckFindings(RecordedRun recorded, Workload workload, TestRunner runner)
+      throws FileAccessException {
+    Duration halfOfBudget = Duration.ofNanos(runner.budgetNanos() / 2);
     Limits limits = new Limits(halfOfBudget, Limits.DEFAULT.memoryBytes());
     Checker checker =
         RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
@@ -134,8 +134,7 @@ public final class TimedSearch implements ShrinkSearch {
   @Override
   public Shrinker begin() {
     SystemUnderTest system = job.system();
-    job.listener()
-        .onTimedStart(original, bug.finding(), parallelism(system, context.templateTest()));
+    job.listener().onTimedStart(original, bug.finding());
     Shrinker shrinker =
         new Shrinker(
             original(),
@@ -165,18 +164,5 @@ public final class TimedSearch implements ShrinkSearch {
   @Override
   public boolean isTimeUp() {
     return trials.isTimeUp();
-  }
-
-  /**
-   * The number of parallel runs: one per core in containers, and two per core otherwise, since
-   * programs mostly wait. Always 1 if the system allows no parallel runs.
-   */
-  public static int parallelism(SystemUnderTest system, Test test) {
-    World world = test.deployment().world();
-    int cores = Runtime.getRuntime().availableProcessors();
-    if (!system.runsSideBySide(world)) {
-      return 1;
-    }
-    return world.runsImages() ? cores : 2 * cores;
   }
 }

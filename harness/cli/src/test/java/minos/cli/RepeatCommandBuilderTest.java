@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.RunOptionsMixin;
@@ -27,9 +29,12 @@ import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.execution.RunRequest;
+import minos.json.JsonTrees;
+import minos.local.CommandSplitter;
 import minos.results.RepeatCommandBuilder;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
+import minos.results.Scenario;
 import minos.results.SoftwareVersions;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -152,6 +157,57 @@ class RepeatCommandBuilderTest {
     info.writeTo(run);
 
     assertEquals(info, RunInfo.read(run));
+  }
+
+  @Test
+  void gives_the_same_test_for_random_options_and_so_do_run_json_and_a_scenario() throws Exception {
+    Random random = new Random(109);
+    int accepted = 0;
+    for (int attempt = 0; attempt < 600; attempt++) {
+      List<String> typed = randomOptions(random);
+      minos.run.Test test;
+      try {
+        test = asked(typed).test();
+      } catch (BadArguments e) {
+        continue; // some options exclude each other
+      }
+      accepted++;
+      List<String> printed = CommandSplitter.split(RepeatCommandBuilder.buildCommand(test));
+      RunFolder run = new RunFolder(folder);
+      new RunInfo(test, Instant.EPOCH, SoftwareVersions.current(), Map.of(), Optional.empty())
+          .writeTo(run);
+      Scenario scenario = Scenario.of(test, 1, 1, Optional.empty());
+
+      assertEquals(test, asked(printed.subList(2, printed.size())).test(), typed::toString);
+      assertEquals(test, RunInfo.read(run).test(), typed::toString);
+      assertEquals(
+          Optional.of(scenario),
+          Scenario.read(JsonTrees.parseTrusted(scenario.toJson())),
+          typed::toString);
+    }
+    assertTrue(accepted > 150, accepted + " accepted");
+  }
+
+  /** Some of the examples in one world, with other digits. */
+  private static List<String> randomOptions(Random random) {
+    String world = List.of("sim", "sim", "process", "docker").get(random.nextInt(4));
+    List<String> typed =
+        new ArrayList<>(
+            world.equals("process") ? mine("--program", "./kv") : List.of("--in", world));
+    for (String option : options()) {
+      List<String> example = Objects.requireNonNull(TYPED.get(option));
+      List<String> own = example.subList(example.indexOf(option), example.size());
+      if (!typed.contains(option) && random.nextInt(5) == 0) {
+        own.forEach(word ->
+            typed.add(
+                option.equals("--flaw")
+                    ? word
+                    : Pattern.compile("[1-9]")
+                        .matcher(word)
+                        .replaceAll(digit -> "" + random.nextInt(1, 10))));
+      }
+    }
+    return typed;
   }
 
   /** Except for {@code --fail-fast}, which a suite has for all of its cases. */

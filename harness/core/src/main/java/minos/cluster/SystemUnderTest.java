@@ -5,11 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import minos.cluster.capability.ClientRouting;
+import minos.cluster.capability.ClusterShape;
 import minos.cluster.capability.PlantableFlaws;
+import minos.cluster.capability.RunDefaults;
+import minos.cluster.capability.StorePromises;
 import minos.cluster.capability.StoreVariants;
 import minos.time.Time;
 
@@ -19,7 +21,8 @@ import minos.time.Time;
  * <p>{@link #start} must return only when every node is running, or throw after removing everything
  * that it created.
  */
-public interface SystemUnderTest extends ClientRouting, StoreVariants, PlantableFlaws {
+public interface SystemUnderTest
+    extends ClusterShape, StorePromises, RunDefaults, ClientRouting, StoreVariants, PlantableFlaws {
   /** The name that users select the system by: {@code raft-kv}, {@code etcd}. */
   String name();
 
@@ -79,92 +82,6 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   default List<String> removeLeftovers(World world, List<BrokenOff> killedRuns)
       throws ClusterFailed {
     return List.of();
-  }
-
-  /**
-   * Whether the nodes form a cluster. If not, each node is a store of its own, and only one is
-   * started by default.
-   */
-  default boolean hasPeers() {
-    return true;
-  }
-
-  /**
-   * Whether the store is known to need a majority quorum, so that 2n nodes tolerate no more
-   * failures than 2n - 1.
-   */
-  default boolean needsMajority() {
-    return false;
-  }
-
-  /** The number in the name of the first node: 1 for {@code n1}. */
-  default int firstNode() {
-    return 1;
-  }
-
-  /** The smallest number of nodes with which the store starts. */
-  default int minNodes() {
-    return 1;
-  }
-
-  /** The node count, if the user's program fixes it; empty if any count works. */
-  default OptionalInt definedNodes() {
-    return OptionalInt.empty();
-  }
-
-  /**
-   * The default {@code --faults} of a system that need not tolerate the usual faults; empty for the
-   * global default.
-   */
-  default Optional<String> faults() {
-    return Optional.empty();
-  }
-
-  /**
-   * Defaults for other {@code minos run} options, keyed by name without dashes. The user's options
-   * override them.
-   */
-  default Map<String, String> defaultOptions() {
-    return Map.of();
-  }
-
-  /** The default {@code --workload}; empty for the global default. */
-  default Optional<String> workload() {
-    return Optional.empty();
-  }
-
-  /**
-   * Refuses a workload that the system does not support.
-   *
-   * @return empty if the workload is supported; otherwise a text for the user that lists the
-   *     supported workloads
-   */
-  default Optional<String> refuses(String workload) {
-    return Optional.empty();
-  }
-
-  /**
-   * The isolation level that the system promises for transactions, such as {@code serializable};
-   * empty for strictly serializable.
-   */
-  default Optional<String> isolation() {
-    return Optional.empty();
-  }
-
-  /**
-   * Replacement checks for a workload, in {@code --checks} syntax, if the store has weaker
-   * guarantees; usually empty.
-   */
-  default Optional<String> promisedChecks(String workload) {
-    return Optional.empty();
-  }
-
-  /**
-   * Why the store guarantees nothing under a family of faults, such as {@code kill}; usually empty.
-   * Suites skip the family, but users can still select it.
-   */
-  default Optional<String> promisesNothingUnder(String family) {
-    return Optional.empty();
   }
 
   /**

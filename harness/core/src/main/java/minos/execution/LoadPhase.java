@@ -20,7 +20,6 @@ import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
 import minos.log.MinosLog;
-import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.results.RunFolder;
@@ -34,9 +33,9 @@ import minos.run.StoreMemory;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.FinalCheck;
+import minos.run.loop.RunAbortedException;
 import minos.run.loop.Runner;
 import minos.run.trust.NotTestedFinder;
-import minos.run.trust.RunObservations;
 import minos.run.trust.RunTrustCheck;
 import minos.secret.Masker;
 import minos.sighting.SightingLog;
@@ -65,6 +64,8 @@ final class LoadPhase {
 
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopRequested;
+  private volatile boolean isStarting = true;
+  private volatile boolean isSimulationAborted;
 
   /**
    * The result of the load phase.
@@ -98,6 +99,15 @@ final class LoadPhase {
   void stop() {
     stopRequested = true;
     runner.ifPresent(Runner::stop);
+  }
+
+  /** No other thread may touch the event loop of a simulation, so it ends at its next status. */
+  void abortSimulation() {
+    isSimulationAborted = request.test().isSimulated();
+  }
+
+  boolean isStarting() {
+    return isStarting;
   }
 
   /** Throws if the running servers do not support a fault that the user requested. */
@@ -166,14 +176,13 @@ final class LoadPhase {
         activeRunner.stop();
       }
       listener.onPhase("running");
-      RunObservations observations = activeRunner.run(request.runnableTest(), finalCheck());
-      RunResult result = observations.result();
+      RunResult result = activeRunner.run(request.runnableTest(), finalCheck());
       liveChecker.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
           notTestedFinder.findAfterRun(result).stream()
               .map(entry -> entry.mapStrings(Masker::maskOutput))
               .toList();
-      Outcome outcome = outcomeOf(observations, notTested, cluster);
+      Outcome outcome = outcomeOf(result, notTested, cluster);
       return new Result(
           startedInfo
               .withMessageCount(cluster.messages())
@@ -189,27 +198,30 @@ final class LoadPhase {
           liveChecker,
           sightings);
     } catch (UnexpectedReplyException e) {
-      liveChecker.ifPresent(LiveChecker::close);
       return new Result(
-          startedInfo, violationOf(e), faultsUntilAbort(), Coverage.NONE, liveChecker, sightings);
+          startedInfo,
+          RunTrustCheck.outcome(e),
+          faultsUntilAbort(),
+          Coverage.NONE,
+          liveChecker,
+          sightings);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
-      liveChecker.ifPresent(LiveChecker::close);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
       return new Result(
           startedInfo, aborted, faultsUntilAbort(), Coverage.NONE, liveChecker, sightings);
     } finally {
+      liveChecker.ifPresent(LiveChecker::close);
       sightings.stop();
       runner = Optional.empty();
     }
   }
 
-  private Outcome outcomeOf(
-      RunObservations observations, List<NotTested> notTested, Cluster cluster) {
-    return observations
-        .outcome(request.checksInvariants())
+  private Outcome outcomeOf(RunResult result, List<NotTested> notTested, Cluster cluster) {
+    return RunTrustCheck.outcome(
+            result, request.test().clients().settings().availability(), request.checksInvariants())
         .mapFindings(RunCheck.BALLAST, RunMasker::maskCounterexample)
-        .withDoubts(RunTrustCheck.coverageDoubts(notTested, observations.result().stopped()))
+        .withDoubts(RunTrustCheck.coverageDoubts(notTested, result.stopped()))
         .withDoubts(
             cluster.foreignCall().map(RepeatabilityCheck::foreignThreadDoubts).orElse(List.of()));
   }
@@ -220,12 +232,6 @@ final class LoadPhase {
         .map(fault -> fault.healed() ? fault : fault.asUnobserved("the run was aborted"))
         .map(RunMasker::mask)
         .toList();
-  }
-
-  private static Outcome violationOf(UnexpectedReplyException reply) {
-    List<String> reasons = List.of("A client received " + reply.getMessage() + ".");
-    return Outcome.EMPTY.withFindings(
-        List.of(Finding.of(RunCheck.RUN, /* isViolation= */ true, reasons)));
   }
 
   private void warnOfUnknownLeader(List<NamedFaults> kinds) {
@@ -256,7 +262,15 @@ final class LoadPhase {
         journal,
         status -> {
           liveChecker.ifPresent(checker -> listener.onCheckProgress(checker.progress()));
+          isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
           listener.onStatus(status);
+          if (isSimulationAborted) {
+            time.after(
+                /* delayNanos= */ 0,
+                () -> {
+                  throw new RunAbortedException();
+                });
+          }
           stopIfAllNodesExited(cluster);
           runner.ifPresent(this::failFastOnBallastViolation);
         });

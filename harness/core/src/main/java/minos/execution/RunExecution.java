@@ -32,6 +32,7 @@ import minos.run.StoreMemory;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
+import minos.run.series.Job;
 import minos.secret.Masker;
 import minos.sighting.SightingLog;
 import minos.time.Time;
@@ -41,7 +42,7 @@ import minos.time.WallClock;
  * Executes one test: creates its folder, runs the load and checks the history. After a failure, the
  * cluster is still removed and the partial history checked.
  */
-public final class RunExecution {
+public final class RunExecution implements Job<FinishedRun, Exception> {
 
   private static final MinosLog LOG = MinosLog.of(RunExecution.class);
 
@@ -82,6 +83,7 @@ public final class RunExecution {
    * @throws ClusterFailed if the cluster did not start; {@code verdict.json} says so, too
    * @throws FileAccessException if the folder cannot be written
    */
+  @Override
   public FinishedRun execute() throws FileAccessException, ClusterFailed {
     FinishedRun finished = executeOnce();
     if (!sendsMarks
@@ -164,6 +166,7 @@ public final class RunExecution {
    * Stops the current or upcoming load; the partial history is still checked. If the check is
    * already running, cancels it. Thread-safe.
    */
+  @Override
   public void stop() {
     stopped = true;
     loadPhase.stop();
@@ -177,15 +180,21 @@ public final class RunExecution {
   }
 
   /**
-   * Aborts the run at once, in any phase, because its result is no longer needed. {@link #execute}
-   * returns an unknown verdict or throws. Thread-safe; only for runs in real time.
+   * Aborts the run at once, in any phase. {@link #execute} returns an unknown verdict or throws.
    */
-  public void abort() {
+  @Override
+  public void cancel() {
     if (!aborted) {
       aborted = true;
+      loadPhase.abortSimulation();
       eventLoop.ifPresent(this::abortEventLoop);
       checkPhase.cancel();
     }
+  }
+
+  @Override
+  public boolean isStarting() {
+    return loadPhase.isStarting();
   }
 
   public boolean isAborted() {
@@ -208,7 +217,7 @@ public final class RunExecution {
             });
   }
 
-  /** Removes the cluster immediately, because the program is about to end. Thread-safe. */
+  @Override
   public void removeCluster() {
     runningCluster.ifPresent(Cluster::close);
   }
@@ -216,9 +225,9 @@ public final class RunExecution {
   private LoadPhase.Result runLoadPhase(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
     Time time = request.runnableTest().newEventLoop();
-    eventLoop = Optional.of(time);
+    eventLoop = Optional.of(time).filter(any -> !request.test().isSimulated());
     if (aborted) {
-      abortEventLoop(time);
+      eventLoop.ifPresent(this::abortEventLoop);
     }
     try (ActiveFaultJournal journal = openJournal(folder);
         ProbedCluster probed = startAndProbe(folder, time)) {

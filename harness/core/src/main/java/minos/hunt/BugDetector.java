@@ -1,6 +1,9 @@
 package minos.hunt;
 
 import java.util.Locale;
+import java.util.Map;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
 
 /** A method of detecting that a run has a bug. */
 public enum BugDetector {
@@ -16,5 +19,11 @@ public enum BugDetector {
   /** The name in tables and JSON. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The detector that has made a finding. */
+  public static BugDetector of(Finding finding) {
+    return Map.of(RunCheck.INVARIANTS, INVARIANT, RunCheck.NODES, NODE, RunCheck.LIVENESS, LIVENESS)
+        .getOrDefault(finding.check(), HISTORY);
   }
 }

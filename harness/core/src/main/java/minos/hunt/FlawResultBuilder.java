@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -50,10 +49,11 @@ final class FlawResultBuilder {
 
   void add(TrialConditions conditions, Test test, Trial.Result result) {
     trials++;
+    boolean isCatch = !result.detectors().isEmpty();
     costSinceCatch = costSinceCatch.plus(result);
     byConditions.merge(
         conditions,
-        new ConditionsResult(conditions, result.hasCaughtBug() ? 1 : 0, /* trials= */ 1),
+        new ConditionsResult(conditions, isCatch ? 1 : 0, /* trials= */ 1),
         (sum, added) ->
             new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
     result.doubt().ifPresent(reason -> addDoubt(test, reason));
@@ -61,7 +61,7 @@ final class FlawResultBuilder {
       boolean wasTriggered = result.flawDeviations().getAsLong() > 0;
       triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (wasTriggered ? 1 : 0));
     }
-    if (result.hasCaughtBug()) {
+    if (isCatch) {
       addCatch(conditions, test, result);
     }
   }
@@ -75,19 +75,15 @@ final class FlawResultBuilder {
   }
 
   private void addCatch(TrialConditions conditions, Test test, Trial.Result result) {
-    result
-        .detections()
-        .keySet()
-        .forEach(detector -> catchesByDetector.merge(detector, 1L, Long::sum));
-    firstCatchesByDetector.merge(result.firstDetector(), 1L, Long::sum);
+    BugDetector first = result.detectors().getFirst();
+    result.detectors().forEach(detector -> catchesByDetector.merge(detector, 1L, Long::sum));
+    firstCatchesByDetector.merge(first, 1L, Long::sum);
     costPerCatch.add(costSinceCatch);
     costSinceCatch = Cost.NONE;
     if (examples.size() < EXAMPLES_MAX) {
-      Set<BugDetector> detectors = Set.copyOf(result.detections().keySet());
-      String report =
-          Objects.requireNonNull(result.detections().get(result.firstDetector())).description();
-      examples.add(
-          new FlawResult.Example(conditions, test, detectors, result.firstDetector(), report));
+      Set<BugDetector> detectors = Set.copyOf(result.detectors());
+      String report = result.findingsOf(first).getFirst().summary();
+      examples.add(new FlawResult.Example(conditions, test, detectors, first, report));
     }
   }
 

@@ -2,12 +2,14 @@ package minos.hunt;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -15,12 +17,13 @@ import minos.cluster.World;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.generate.Seed;
-import minos.run.ParallelRuns;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
-import minos.time.Attempt;
-import minos.time.RealTime;
+import minos.run.series.Footprint;
+import minos.run.series.Job;
+import minos.run.series.TestRunner;
+import minos.run.series.TestSource;
 
 /**
  * Measures how reliably planted flaws are caught. A flaw is a deliberate bug; a trial is one
@@ -32,16 +35,10 @@ public final class Hunt {
   /** The control: the store without a flaw. No detector should fire. */
   public static final String NO_FLAW = "none";
 
-  /** Trials run in batches; each batch waits for its slowest trial. */
-  private static final int BATCH_PER_THREAD = 8;
-
   private final SystemUnderTest system;
   private final Map<String, Workload> workloads;
   private final Test template;
   private final Settings settings;
-  private final RealTime clock = new RealTime();
-  private volatile boolean stopped;
-  private volatile long deadlineNanos = Long.MAX_VALUE;
 
   /**
    * The flaws to hunt, and the hunt's limits.
@@ -79,76 +76,115 @@ public final class Hunt {
   /**
    * Runs the hunt.
    *
-   * @param threads number of trials at a time
    * @param listener receives the result of each flaw when its hunt is over, on the calling thread
    * @return the results, in the order of the flaws in the settings
    */
-  public List<FlawResult> run(int threads, Consumer<FlawResult> listener) throws ClusterFailed {
-    deadlineNanos = clock.nanos() + settings.budget.toNanos();
-    List<FlawResultBuilder> hunts = settings.flaws.stream().map(FlawResultBuilder::new).toList();
-    List<FlawResultBuilder> unfinished = hunts;
-    try {
-      do {
-        // Flaws are hunted in parallel, so they share the remaining time of all threads.
-        long shareNanos = Math.max(0, deadlineNanos - clock.nanos()) * threads / unfinished.size();
-        unfinished = runRound(unfinished, shareNanos, threads, listener);
-      } while (!unfinished.isEmpty() && !stopped && clock.nanos() < deadlineNanos);
-    } finally {
-      stopped = true;
-    }
-    unfinished.forEach(hunt -> listener.accept(hunt.result()));
-    return hunts.stream().map(FlawResultBuilder::result).toList();
-  }
-
-  /**
-   * Continues each flaw's hunt for half of its time share, and saves the rest for harder flaws. The
-   * control gets its whole share.
-   *
-   * @return the unfinished hunts
-   */
-  private List<FlawResultBuilder> runRound(
-      List<FlawResultBuilder> unfinished,
-      long shareNanos,
-      int threads,
-      Consumer<FlawResult> listener)
+  public List<FlawResult> run(TestRunner runner, Consumer<FlawResult> listener)
       throws ClusterFailed {
-    List<FlawResultBuilder> remaining = new ArrayList<>();
-    int threadsPerFlaw = Math.max(1, threads / unfinished.size());
-    ParallelRuns.runInOrder(
-        unfinished,
-        threads,
-        hunt -> continueHunt(hunt, isControl(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
-        (hunt, attempt) -> {
-          if (attempt instanceof Attempt.Failed<Boolean>) {
-            stop();
-          }
-          boolean isOver = attempt.orThrow(ClusterFailed.class);
-          if (isOver) {
-            listener.accept(hunt.result());
-          } else {
-            remaining.add(hunt);
-          }
-        });
-    return remaining;
+    List<HuntedFlaw> all = settings.flaws.stream().map(HuntedFlaw::new).toList();
+    Turns turns = new Turns(runner.within(settings.budget), all, listener);
+    turns.runner.run(turns);
+    turns.unreported.forEach(flaw -> listener.accept(flaw.tally.result()));
+    return all.stream().map(flaw -> flaw.tally.result()).toList();
   }
 
-  /** Starts no further trial. Thread-safe. */
-  public void stop() {
-    stopped = true;
+  /** The trials of one flaw. They count as if they ran one after the other. */
+  private final class HuntedFlaw {
+    final FlawResultBuilder tally;
+    final Map<Long, Trial.Result> uncounted = new HashMap<>();
+    long startedTrials;
+    long spentNanos;
+    long allowedNanos;
+    volatile boolean isOver;
+
+    HuntedFlaw(String flaw) {
+      tally = new FlawResultBuilder(flaw);
+    }
+
+    boolean wantsTrial() {
+      return !isOver && spentNanos < allowedNanos && startedTrials < settings.maxTrials;
+    }
+
+    void add(long index, Trial.Result result, long nanos) {
+      spentNanos += nanos;
+      uncounted.put(index, result);
+      while (!isOver && uncounted.containsKey(tally.trials())) {
+        long next = tally.trials();
+        tally.add(
+            conditions(next),
+            trial(tally.flaw(), next).test(),
+            Objects.requireNonNull(uncounted.remove(next)));
+        isOver = hasEnoughTrials(tally) || (isControl(tally) && spentNanos >= allowedNanos);
+      }
+    }
+  }
+
+  private record TrialJob(
+      HuntedFlaw flaw, long index, Trial trial, Set<BugDetector> detectors, TestRunner runner)
+      implements Job<Optional<Trial.Result>, ClusterFailed> {
+    @Override
+    public Optional<Trial.Result> execute() throws ClusterFailed {
+      return trial.run(detectors, () -> flaw.isOver || runner.isOver());
+    }
+  }
+
+  /** Gives the flaws their turns, in rounds that divide the time that is left. */
+  private final class Turns implements TestSource<TrialJob, Optional<Trial.Result>, ClusterFailed> {
+    final TestRunner runner;
+    final List<HuntedFlaw> unreported;
+    final Consumer<FlawResult> listener;
+
+    Turns(TestRunner runner, List<HuntedFlaw> flaws, Consumer<FlawResult> listener) {
+      this.runner = runner;
+      this.unreported = new ArrayList<>(flaws);
+      this.listener = listener;
+    }
+
+    @Override
+    public Optional<TrialJob> next(List<TrialJob> active) {
+      if (!runner.hasRoom(Footprint.SIMULATED, active.size())) {
+        return Optional.empty();
+      }
+      if (active.isEmpty() && unreported.stream().noneMatch(HuntedFlaw::wantsTrial)) {
+        beginRound();
+      }
+      // A second trial of one flaw may turn out to be needless, so other flaws go first.
+      return unreported.stream()
+          .filter(HuntedFlaw::wantsTrial)
+          .min(
+              Comparator.comparing(
+                  flaw -> active.stream().anyMatch(job -> job.flaw().equals(flaw))))
+          .map(flaw -> {
+            long index = flaw.startedTrials++;
+            return new TrialJob(
+                flaw, index, trial(flaw.tally.flaw(), index), settings.detectors, runner);
+          });
+    }
+
+    /** Each flaw gets half of its share, which saves time for harder ones. The control gets all. */
+    private void beginRound() {
+      for (HuntedFlaw flaw : unreported) {
+        long share = runner.remainingNanos() * runner.threads() / unreported.size();
+        flaw.allowedNanos = flaw.spentNanos + 1 + (isControl(flaw.tally) ? share : share / 2);
+      }
+    }
+
+    @Override
+    public void onEnd(TrialJob job, Optional<Trial.Result> result, long nanos) {
+      result.ifPresent(it -> job.flaw().add(job.index(), it, nanos));
+      // Within a round, results keep the order of the flaws.
+      List<HuntedFlaw> over =
+          unreported.stream()
+              .takeWhile(flaw -> flaw.isOver || flaw.spentNanos >= flaw.allowedNanos)
+              .filter(flaw -> flaw.isOver)
+              .toList();
+      over.forEach(flaw -> listener.accept(flaw.tally.result()));
+      unreported.removeAll(over);
+    }
   }
 
   private static boolean isControl(FlawResultBuilder hunt) {
     return hunt.flaw().equals(NO_FLAW);
-  }
-
-  /** Continues a hunt for some time, and returns whether it is over. */
-  private boolean continueHunt(FlawResultBuilder hunt, long durationNanos, int threads)
-      throws ClusterFailed {
-    long endNanos = Math.min(deadlineNanos, clock.nanos() + durationNanos);
-    while (!stopped && !hasEnoughTrials(hunt) && clock.nanos() < endNanos) {
-      runNextTrials(hunt, threads);
-    }
-    return isControl(hunt) || hasEnoughTrials(hunt);
   }
 
   private boolean hasEnoughTrials(FlawResultBuilder hunt) {
@@ -166,31 +202,6 @@ public final class Hunt {
   private boolean isVisibleToClients(String flaw) {
     Set<String> whereVisible = system.sights().getOrDefault(flaw, Set.of());
     return whereVisible.contains(SystemUnderTest.CLIENTS);
-  }
-
-  /**
-   * Runs trials with the next conditions and seeds, and counts them as if they ran sequentially:
-   * results after an unfinished trial, or after the last one needed, are ignored.
-   */
-  private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
-    long batchSize = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
-    ParallelRuns.runInOrder(
-        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batchSize, settings.maxTrials))
-            .boxed()
-            .toList(),
-        threads,
-        trialIndex ->
-            stopped
-                ? Optional.<Trial.Result>empty()
-                : trial(hunt.flaw(), trialIndex)
-                    .run(settings.detectors, () -> clock.nanos() >= deadlineNanos),
-        (trialIndex, attempt) -> {
-          Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
-          boolean areEarlierTrialsCounted = trialIndex == hunt.trials();
-          if (outcome.isPresent() && areEarlierTrialsCounted && !hasEnoughTrials(hunt)) {
-            hunt.add(conditions(trialIndex), trial(hunt.flaw(), trialIndex).test(), outcome.get());
-          }
-        });
   }
 
   private TrialConditions conditions(long trialIndex) {

@@ -8,6 +8,7 @@ import minos.check.Counts;
 import minos.cluster.ServerExit;
 import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
+import minos.outcome.Finding;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param faultPlan the faults that were planned
  * @param phases the phases of the run, in order
  * @param stopped whether the user stopped the run early
+ * @param innerFindings what only a look inside the nodes shows: a violated invariant, or a failure
+ *     to settle or to recover
  */
 public record RunResult(
     Operations operations,
@@ -25,7 +28,18 @@ public record RunResult(
     Servers servers,
     List<Span> phases,
     Recovery recovery,
-    boolean stopped) {
+    boolean stopped,
+    List<Finding> innerFindings) {
+  public RunResult(
+      Operations operations,
+      FaultPlan faultPlan,
+      List<FaultRecord> faults,
+      Servers servers,
+      List<Span> phases,
+      Recovery recovery,
+      boolean stopped) {
+    this(operations, faultPlan, faults, servers, phases, recovery, stopped, List.of());
+  }
 
   /**
    * Statistics of the client operations.
@@ -163,7 +177,13 @@ public record RunResult(
         servers,
         phases,
         recovery.withPersistentErrors(errorsByOperation),
-        stopped);
+        stopped,
+        innerFindings);
+  }
+
+  public RunResult withInnerFindings(List<Finding> findings) {
+    return new RunResult(
+        operations, faultPlan, faults, servers, phases, recovery, stopped, findings);
   }
 
   /** The sum of all client operations. */

@@ -1,74 +1,105 @@
 package minos.shrink;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import minos.run.ParallelRuns;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
+import minos.run.series.TestSource;
 import minos.shrink.ScheduleExecution.Ending;
-import minos.time.Attempt;
 
 /**
- * Runs candidate schedules in parallel, since runs in real time mostly wait. Reduces parallelism if
- * the machine is busy or clusters fail to start. A "failed" run has reproduced the failure that is
- * being shrunk; an "aborted" one ended without a result.
+ * Runs candidate schedules side by side, since runs in real time mostly wait. A "failed" run has
+ * reproduced the failure that is being shrunk; an "aborted" one ended without a result.
  *
  * @param <R> the files of a run; see {@link FailedRun}
  */
 final class CandidateBatches<R> {
-  private static final long POLL_NANOS = 1_000_000_000;
-
-  /** The CPU utilization of the machine at which no further run is started. */
-  private static final double CPU_LOAD_MAX = 0.7;
-
-  /**
-   * How long to wait past the deadline for cancelled runs to remove their clusters. The removal
-   * then continues in the background.
-   */
-  private static final long CLEANUP_WAIT_NANOS = 2_000_000_000;
-
   private final Function<RunSchedule, ScheduleExecution<R>> runFactory;
-  private int parallelism;
-  private final ShrinkDeadline deadline;
+  private final Footprint footprint;
+  private final TestRunner runner;
   private final RealTrials.Listener listener;
-  private final ParallelRuns<ActiveRun<R>, Ending<R>> pool = new ParallelRuns<>();
   private int finishedRuns;
   private long amortizedFailedRunNanos;
 
-  /** A run in progress; compared by identity, since one schedule may run twice concurrently. */
-  private static final class ActiveRun<R> {
-    private final Reduction candidate;
-    private final ScheduleExecution<R> run;
-    private final long nanosLeftAtStart;
-
-    ActiveRun(Reduction candidate, ScheduleExecution<R> run, long nanosLeftAtStart) {
-      this.candidate = candidate;
-      this.run = run;
-      this.nanosLeftAtStart = nanosLeftAtStart;
-    }
-  }
+  /** A cluster that did not start may have lacked room, so fewer run at a time after that. */
+  private int parallelMax = Integer.MAX_VALUE;
 
   /** A schedule, and its run that reproduced the failure. */
   record Failed<R>(RunSchedule candidate, FailedRun<R> run) {}
 
-  /**
-   * The results of a series of runs.
-   *
-   * @param finishedRuns the number of runs that were not aborted
-   */
-  record Batch<R>(List<Failed<R>> failed, int startedRuns, int finishedRuns) {}
+  /** The runs of some schedules, in order, until enough have failed. */
+  final class Batch implements TestSource<ScheduleExecution<R>, Ending<R>, RuntimeException> {
+    final List<Failed<R>> failed = new ArrayList<>();
+    int startedRuns;
+    int passedRuns;
+    private final Iterator<Reduction> schedules;
+    private final int failuresMax;
+    private final IdentityHashMap<ScheduleExecution<R>, Reduction> candidates =
+        new IdentityHashMap<>();
+
+    Batch(Iterator<Reduction> schedules, int failuresMax) {
+      this.schedules = schedules;
+      this.failuresMax = failuresMax;
+    }
+
+    @Override
+    public Optional<ScheduleExecution<R>> next(List<ScheduleExecution<R>> active) {
+      if (failed.size() >= failuresMax
+          || !schedules.hasNext()
+          || active.size() >= parallelMax
+          || !runner.hasRoom(footprint, active.size())) {
+        return Optional.empty();
+      }
+      Reduction candidate = schedules.next();
+      ScheduleExecution<R> run = runFactory.apply(candidate.schedule());
+      candidates.put(run, candidate);
+      startedRuns++;
+      return Optional.of(run);
+    }
+
+    @Override
+    public void onEnd(ScheduleExecution<R> run, Ending<R> ending, long nanos) {
+      int concurrentRuns = candidates.size();
+      Reduction candidate = Objects.requireNonNull(candidates.remove(run));
+      switch (ending) {
+        case Ending.Failed<R>(FailedRun<R> failure) -> {
+          finishedRuns++;
+          failed.add(new Failed<>(candidate.schedule(), failure));
+          amortizedFailedRunNanos = nanos / concurrentRuns;
+        }
+        case Ending.Passed<R> passed -> {
+          finishedRuns++;
+          passedRuns++;
+        }
+        case Ending.Aborted<R> aborted ->
+            parallelMax = aborted.wasCancelled() ? parallelMax : Math.max(1, concurrentRuns / 2);
+      }
+      if (failed.size() >= failuresMax) {
+        candidates.keySet().forEach(ScheduleExecution::cancel);
+      }
+      listener.onRunEnded(candidate.description(), candidate.schedule(), ending);
+    }
+
+    @Override
+    public void onWait(List<ScheduleExecution<R>> active) {
+      listener.onWaiting(active.size());
+    }
+  }
 
   CandidateBatches(
       Function<RunSchedule, ScheduleExecution<R>> runFactory,
-      int parallelism,
-      ShrinkDeadline deadline,
+      Footprint footprint,
+      TestRunner runner,
       RealTrials.Listener listener) {
     this.runFactory = runFactory;
-    this.parallelism = parallelism;
-    this.deadline = deadline;
+    this.footprint = footprint;
+    this.runner = runner;
     this.listener = listener;
   }
 
@@ -88,79 +119,11 @@ final class CandidateBatches<R> {
   /**
    * Runs schedules in order until enough have failed, then cancels the rest.
    *
-   * @param reserveNanos how long before the deadline to stop
+   * @param reserveNanos how long before the end of the budget to stop
    */
-  Batch<R> run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
-    List<Failed<R>> failed = new ArrayList<>();
-    int finishedBefore = finishedRuns;
-    int started = 0;
-    while (true) {
-      long remainingNanos = deadline.remainingNanos() - reserveNanos;
-      boolean shouldContinue = remainingNanos > 0 && failed.size() < failuresMax;
-      if (shouldContinue) {
-        // Start one run at a time, since a run affects the CPU load only once its cluster has
-        // started.
-        if (schedules.hasNext() && canStartRun()) {
-          start(schedules.next());
-          started++;
-        }
-      } else {
-        pool.activeJobs().forEach(active -> active.run.cancel());
-      }
-      boolean isCleanupOverdue = remainingNanos < -CLEANUP_WAIT_NANOS;
-      if (pool.activeJobs().isEmpty() || isCleanupOverdue) {
-        return new Batch<>(failed, started, finishedRuns - finishedBefore);
-      }
-      awaitNextRunEnd(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
-    }
-  }
-
-  private boolean canStartRun() {
-    return pool.activeJobs().isEmpty() || (pool.activeJobs().size() < parallelism && hasSpareCpu());
-  }
-
-  /** On a busy machine, nodes time out, which masks the effects of faults. */
-  private static boolean hasSpareCpu() {
-    return !(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)
-        || system.getCpuLoad() < CPU_LOAD_MAX;
-  }
-
-  private void start(Reduction next) {
-    ActiveRun<R> started =
-        new ActiveRun<>(next, runFactory.apply(next.schedule()), deadline.remainingNanos());
-    pool.start(started, started.run::execute);
-  }
-
-  private void awaitNextRunEnd(long timeoutNanos, List<Failed<R>> failed) {
-    try {
-      pool.awaitNext(Duration.ofNanos(timeoutNanos))
-          .ifPresentOrElse(
-              ended -> onRunEnded(ended.job(), ended.result(), failed),
-              () -> listener.onWaiting(pool.activeJobs().size()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      deadline.expireNow();
-    }
-  }
-
-  private void onRunEnded(ActiveRun<R> run, Attempt<Ending<R>> result, List<Failed<R>> failed) {
-    Ending<R> ending =
-        result instanceof Attempt.Failed<Ending<R>>(Exception cause)
-            ? new Ending.Aborted<>(String.valueOf(cause.getMessage()), /* wasCancelled= */ false)
-            : result.orThrow(RuntimeException.class);
-    if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
-      failed.add(new Failed<>(run.candidate.schedule(), failure));
-      long runNanos = run.nanosLeftAtStart - deadline.remainingNanos();
-      int concurrentRuns = 1 + pool.activeJobs().size();
-      amortizedFailedRunNanos = runNanos / concurrentRuns;
-    }
-    if (ending instanceof Ending.Aborted<R>(String why, boolean wasCancelled)) {
-      if (!wasCancelled) {
-        parallelism = Math.max(1, parallelism / 2);
-      }
-    } else {
-      finishedRuns++;
-    }
-    listener.onRunEnded(run.candidate.description(), run.candidate.schedule(), ending);
+  Batch run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
+    Batch batch = new Batch(schedules, failuresMax);
+    runner.within(Duration.ofNanos(runner.remainingNanos() - reserveNanos)).run(batch);
+    return batch;
   }
 }

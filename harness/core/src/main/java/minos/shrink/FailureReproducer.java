@@ -1,6 +1,7 @@
 package minos.shrink;
 
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +45,9 @@ public record FailureReproducer(
   /**
    * A schedule that fails, and how it fails.
    *
-   * @param title the title of the recorded run's failure
+   * @param summary a sentence on the recorded run's failure
    */
-  public record Reproduction(RunSchedule schedule, FailureReproducer reproducer, String title) {}
+  public record Reproduction(RunSchedule schedule, FailureReproducer reproducer, String summary) {}
 
   /** A schedule that fails with a finding other than the target. */
   public record OtherFailure(RunSchedule schedule, BugDetector detector) {}
@@ -68,9 +69,9 @@ public record FailureReproducer(
         RecordedSchedules.extract(test, history, faults, /* retriesFinalReads= */ true);
     // Check liveness last: it kills nodes, which could affect the other detectors.
     Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
-    Map<BugDetector, Trial.Detection> safetyDetections =
+    Map<BugDetector, List<Finding>> safetyDetections =
         runDetectors(withRetries, test, workload, system, safetyDetectors, shouldAbort);
-    Map<BugDetector, Trial.Detection> detected =
+    Map<BugDetector, List<Finding>> detected =
         safetyDetections.isEmpty()
             ? runDetectors(
                 withRetries, test, workload, system, EnumSet.of(BugDetector.LIVENESS), shouldAbort)
@@ -80,7 +81,7 @@ public record FailureReproducer(
         .filter(detected::containsKey)
         .findFirst()
         .map(detector -> {
-          Trial.Detection detection = Objects.requireNonNull(detected.get(detector));
+          List<Finding> detection = Objects.requireNonNull(detected.get(detector));
           FailureReproducer reproducer =
               new FailureReproducer(
                   test,
@@ -97,7 +98,7 @@ public record FailureReproducer(
           return new Reproduction(
               reproducer.test(withoutRetries) ? withoutRetries : withRetries,
               reproducer,
-              detection.title());
+              detection.getFirst().summary());
         });
   }
 
@@ -107,7 +108,7 @@ public record FailureReproducer(
         baseTest, workload, system, detector, bug, new ConcurrentSkipListMap<>(), () -> false);
   }
 
-  private static Map<BugDetector, Trial.Detection> runDetectors(
+  private static Map<BugDetector, List<Finding>> runDetectors(
       RunSchedule schedule,
       Test baseTest,
       Workload workload,
@@ -115,10 +116,12 @@ public record FailureReproducer(
       Set<BugDetector> detectors,
       BooleanSupplier shouldAbort) {
     try {
-      return new Trial(schedule.toTest(baseTest), workload, system)
+      Map<BugDetector, List<Finding>> found = new EnumMap<>(BugDetector.class);
+      new Trial(schedule.toTest(baseTest), workload, system)
           .run(detectors, shouldAbort)
-          .map(Trial.Result::detections)
-          .orElse(Map.of());
+          .ifPresent(
+              result -> result.detectors().forEach(it -> found.put(it, result.findingsOf(it))));
+      return found;
     } catch (ClusterFailed | RuntimeException e) {
       // An aborted run proves nothing: a reduced schedule may make calls that no real client would.
       return Map.of();
@@ -130,9 +133,9 @@ public record FailureReproducer(
     // Also check the history and watch for crashed nodes, to collect other failures. These two
     // detectors only observe, and do not change the run.
     Set<BugDetector> detectors = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
-    Map<BugDetector, Trial.Detection> detected =
+    Map<BugDetector, List<Finding>> detected =
         runDetectors(schedule, baseTest, workload, system, detectors, shouldAbort);
-    Trial.Detection sameDetection = detected.get(detector);
+    List<Finding> sameDetection = detected.get(detector);
     if (sameDetection != null
         && hasTargetFinding(distinguishableFindings(sameDetection, schedule).toList())) {
       return true;
@@ -146,8 +149,8 @@ public record FailureReproducer(
 
   /** Omits ambiguous findings: without a final read, a stale read looks like a lost write. */
   private static Stream<Finding> distinguishableFindings(
-      Trial.Detection detection, RunSchedule schedule) {
-    return detection.findings().stream().filter(schedule::canDistinguish);
+      List<Finding> findings, RunSchedule schedule) {
+    return findings.stream().filter(schedule::canDistinguish);
   }
 
   /** Without a target finding, only a failure without any finding counts as the same failure. */

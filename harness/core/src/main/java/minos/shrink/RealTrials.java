@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 
 /**
  * Tries schedules against the user's real programs, where failures depend on timing. A smaller
@@ -35,7 +37,7 @@ public final class RealTrials<R> implements Trials {
 
   private final FailedRun<R> recorded;
   private final boolean keepsOperations;
-  private final ShrinkDeadline deadline;
+  private final TestRunner runner;
   private final CandidateBatches<R> runs;
   private FailedRun<R> smallest;
 
@@ -57,7 +59,7 @@ public final class RealTrials<R> implements Trials {
     default void onRunEnded(
         String description, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
 
-    /** Called about once a second if no run ends. */
+    /** Called about twice a second if no run ends. */
     default void onWaiting(int activeRuns) {}
   }
 
@@ -70,20 +72,19 @@ public final class RealTrials<R> implements Trials {
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
    *     with faults generates new operations, because the recorded ones would go to the wrong node
    *     if another node becomes leader
-   * @param parallelism the maximum number of concurrent runs
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
       FailedRun<R> recorded,
       boolean keepsOperations,
-      int parallelism,
-      ShrinkDeadline deadline,
+      Footprint footprint,
+      TestRunner runner,
       Function<RunSchedule, ScheduleExecution<R>> runFactory,
       Listener listener) {
     this.recorded = recorded;
     this.keepsOperations = keepsOperations;
-    this.deadline = deadline;
-    this.runs = new CandidateBatches<>(runFactory, parallelism, deadline, listener);
+    this.runner = runner;
+    this.runs = new CandidateBatches<>(runFactory, footprint, runner, listener);
     this.smallest = recorded;
   }
 
@@ -143,7 +144,7 @@ public final class RealTrials<R> implements Trials {
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
-          new ArrayList<>(runs.run(attempts, /* failuresMax= */ 1, reservedNanos()).failed());
+          new ArrayList<>(runs.run(attempts, /* failuresMax= */ 1, reservedNanos()).failed);
       // Prefer earlier candidates.
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
@@ -197,30 +198,23 @@ public final class RealTrials<R> implements Trials {
    * since any trial is better than the recorded run.
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
-    CandidateBatches.Batch<R> batch =
-        hasReproduced()
-            ? tryTwice(failure.schedule())
-            : new CandidateBatches.Batch<>(List.of(), /* startedRuns= */ 0, /* finishedRuns= */ 0);
-    if (batch.failed().isEmpty() && hasReproduced()) {
+    CandidateBatches<R>.Batch batch =
+        repeat(failure.schedule(), hasReproduced() ? 2 : 0, /* failuresMax= */ 1, reservedNanos());
+    if (batch.failed.isEmpty() && hasReproduced()) {
       return false;
     }
     smallest = failure;
     long loadNanos = failure.schedule().generatedLoadDuration().map(Duration::toNanos).orElse(0L);
-    long nanosInPassedRuns = loadNanos * (batch.finishedRuns() - batch.failed().size());
+    long nanosInPassedRuns = loadNanos * batch.passedRuns;
     long nanosInFailedRuns =
         failure.failedAtNanos()
-            + batch.failed().stream().mapToLong(it -> it.run().failedAtNanos()).sum();
-    int failureCount = 1 + batch.failed().size();
+            + batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).sum();
+    int failureCount = 1 + batch.failed.size();
     meanNanosToFailure = (nanosInFailedRuns + nanosInPassedRuns) / failureCount;
     return true;
   }
 
-  /** Runs a schedule up to twice, until it fails. */
-  private CandidateBatches.Batch<R> tryTwice(RunSchedule schedule) {
-    return repeat(schedule, /* times= */ 2, /* failuresMax= */ 1, reservedNanos());
-  }
-
-  private CandidateBatches.Batch<R> repeat(
+  private CandidateBatches<R>.Batch repeat(
       RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
     int usedSeeds = runs.finishedRuns();
     return runs.run(
@@ -255,7 +249,7 @@ public final class RealTrials<R> implements Trials {
                     .plusNanos(smallestSchedule.endNanos())
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
-    CandidateBatches.Batch<R> batch =
+    CandidateBatches<R>.Batch batch =
         repeat(
             finalSchedule,
             RESULT_REPEATS,
@@ -264,18 +258,18 @@ public final class RealTrials<R> implements Trials {
     FailedRun<R> reportedRun =
         smallestSchedule.generatedLoadDuration().isEmpty()
             ? smallest
-            : batch.failed().stream()
+            : batch.failed.stream()
                 .map(CandidateBatches.Failed::run)
                 .min(Comparator.comparingLong(FailedRun::failedAtNanos))
                 .orElse(smallest);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
-    return new Result<>(reportedRun, batch.startedRuns(), batch.failed().size());
+    return new Result<>(reportedRun, batch.startedRuns, batch.failed.size());
   }
 
   /** The time to reserve for {@link #measureResult}; at most a third of the whole time. */
   private long reservedNanos() {
     return hasReproduced()
-        ? Math.min(deadline.budgetNanos() / 3, RESULT_REPEATS * runs.amortizedFailedRunNanos())
+        ? Math.min(runner.budgetNanos() / 3, RESULT_REPEATS * runs.amortizedFailedRunNanos())
         : 0;
   }
 
@@ -286,7 +280,7 @@ public final class RealTrials<R> implements Trials {
 
   @Override
   public boolean isTimeUp() {
-    return deadline.remainingNanos() <= reservedNanos();
+    return runner.remainingNanos() <= reservedNanos();
   }
 
   @Override

@@ -1,7 +1,9 @@
 package minos.shrink;
 
+import minos.run.series.Job;
+
 /** One run of the user's programs with a schedule. */
-public interface ScheduleExecution<R> {
+public interface ScheduleExecution<R> extends Job<ScheduleExecution.Ending<R>, RuntimeException> {
 
   /** How a run ended. */
   sealed interface Ending<R> {
@@ -15,9 +17,12 @@ public interface ScheduleExecution<R> {
     record Aborted<R>(String reason, boolean wasCancelled) implements Ending<R> {}
   }
 
-  /** Starts the cluster, performs the run, and returns once the cluster is removed. */
-  Ending<R> execute();
+  /** A run that was stopped early would pass for the wrong reason. */
+  @Override
+  default void stop() {
+    cancel();
+  }
 
-  /** Ends the run at once. Thread-safe. */
+  @Override
   void cancel();
 }

@@ -3,9 +3,9 @@ package minos.shrink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 
 /**
  * Runs the shrinker's candidates in the simulation, where a schedule that fails with a seed always
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  */
 public final class SimulatedTrials implements Trials {
   private final Predicate<RunSchedule> fails;
-  private final BooleanSupplier isTimeUp;
-  private final int threads;
+
+  private final TestRunner runner;
   private long runCount;
 
   /**
@@ -22,34 +22,37 @@ public final class SimulatedTrials implements Trials {
    *
    * @param fails whether a schedule fails in the same way as the original run; called on several
    *     threads
-   * @param isTimeUp whether time is up; the smallest schedule so far is then the result
+   * @param runner at the end of its budget, the smallest schedule so far is the result
    */
-  public SimulatedTrials(Predicate<RunSchedule> fails, BooleanSupplier isTimeUp, int threads) {
+  public SimulatedTrials(Predicate<RunSchedule> fails, TestRunner runner) {
     this.fails = fails;
-    this.isTimeUp = isTimeUp;
-    this.threads = threads;
+
+    this.runner = runner;
   }
 
   /** Tries all candidates with one seed before the next seed. */
   @Override
   public Optional<Failure> findFailing(List<Reduction> candidates, int seeds) {
-    List<RunSchedule> tries = new ArrayList<>();
+    List<Failure> tries = new ArrayList<>();
     for (int seedOffset = 0; seedOffset < seeds; seedOffset++) {
-      for (Reduction candidate : candidates) {
-        tries.add(candidate.schedule().withSeed(candidate.schedule().seed() + seedOffset));
+      for (int index = 0; index < candidates.size(); index++) {
+        RunSchedule schedule = candidates.get(index).schedule();
+        tries.add(new Failure(index, schedule.withSeed(schedule.seed() + seedOffset)));
       }
     }
-    for (int from = 0; from < tries.size() && !isTimeUp(); from += threads) {
-      List<RunSchedule> batch = tries.subList(from, Math.min(tries.size(), from + threads));
-      runCount += batch.size();
-      Stream<RunSchedule> schedules = threads > 1 ? batch.parallelStream() : batch.stream();
-      int firstFailing = schedules.map(fails::test).toList().indexOf(true);
-      if (firstFailing >= 0) {
-        int candidateIndex = (from + firstFailing) % candidates.size();
-        return Optional.of(new Failure(candidateIndex, batch.get(firstFailing)));
-      }
-    }
-    return Optional.empty();
+    List<Failure> failed = new ArrayList<>();
+    runner.<Failure, Boolean, RuntimeException>runInOrder(
+        tries.iterator(),
+        Footprint.SIMULATED,
+        tried -> () -> fails.test(tried.executed()),
+        (tried, hasFailed, nanos) -> {
+          runCount++;
+          if (hasFailed) {
+            failed.add(tried);
+          }
+          return failed.isEmpty();
+        });
+    return failed.stream().findFirst();
   }
 
   @Override
@@ -64,7 +67,7 @@ public final class SimulatedTrials implements Trials {
 
   @Override
   public boolean isTimeUp() {
-    return isTimeUp.getAsBoolean();
+    return runner.isOver();
   }
 
   @Override

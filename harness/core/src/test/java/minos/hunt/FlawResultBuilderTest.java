@@ -3,12 +3,14 @@ package minos.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import minos.outcome.Finding;
+import minos.outcome.Outcome;
+import minos.outcome.RunCheck;
 import minos.results.SampleRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -87,7 +89,7 @@ class FlawResultBuilderTest {
       tally.add(
           SET,
           seeded(deviations),
-          new Trial.Result(Map.of(), Optional.empty(), OptionalLong.of(deviations), 10, 1));
+          new Trial.Result(Outcome.EMPTY, List.of(), OptionalLong.of(deviations), 10, 1));
     }
 
     assertEquals(OptionalLong.of(2), tally.result().trialsWithFlawTriggered());
@@ -110,16 +112,32 @@ class FlawResultBuilderTest {
     tally.add(
         QUEUE,
         seeded(seed),
-        new Trial.Result(Map.of(), Optional.of(reason), OptionalLong.empty(), 10, 1));
+        new Trial.Result(Outcome.aborted(reason), List.of(), OptionalLong.empty(), 10, 1));
   }
 
   private void add(TrialConditions ground, long seed, Set<BugDetector> caughtBy) {
-    Map<BugDetector, Trial.Detection> seen = new EnumMap<>(BugDetector.class);
-    caughtBy.forEach(judge -> seen.put(judge, new Trial.Detection(7, "as it should not be")));
+    Map<BugDetector, RunCheck> checks =
+        Map.of(
+            BugDetector.HISTORY,
+            RunCheck.RUN,
+            BugDetector.NODE,
+            RunCheck.NODES,
+            BugDetector.LIVENESS,
+            RunCheck.LIVENESS);
+    List<Finding> seen =
+        checks.entrySet().stream()
+            .filter(it -> caughtBy.contains(it.getKey()))
+            .map(it -> Finding.of(it.getValue(), true, List.of("as it should not be")))
+            .toList();
     tally.add(
         ground,
         seeded(seed),
-        new Trial.Result(seen, Optional.empty(), OptionalLong.empty(), 10, 1));
+        new Trial.Result(
+            Outcome.EMPTY.withFindings(seen),
+            caughtBy.stream().sorted().toList(),
+            OptionalLong.empty(),
+            10,
+            1));
   }
 
   private static minos.run.Test seeded(long seed) {

@@ -26,6 +26,8 @@ import minos.history.Op;
 import minos.history.Operation;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.OpScript;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 import minos.shrink.ScheduleExecution.Ending;
 import minos.time.RealTime;
 import org.junit.jupiter.api.DisplayName;
@@ -284,7 +286,7 @@ class RealTrialsTest {
       RunSchedule whole,
       boolean keepsOperations,
       Function<RunSchedule, ScheduleExecution<String>> runs) {
-    ShrinkDeadline deadline = new ShrinkDeadline(new RealTime(), Duration.ofSeconds(seconds));
+    TestRunner runner = new TestRunner(1).within(Duration.ofSeconds(seconds));
     RealTrials.Listener listener =
         new RealTrials.Listener() {
           @Override
@@ -298,7 +300,13 @@ class RealTrialsTest {
           public void onWaiting(int active) {}
         };
     RealTrials<String> trials =
-        new RealTrials<>(failed(whole, "recorded"), keepsOperations, 2, deadline, runs, listener);
+        new RealTrials<>(
+            failed(whole, "recorded"),
+            keepsOperations,
+            new Footprint("kv", false, true),
+            runner,
+            runs,
+            listener);
     RunSchedule unused =
         new Shrinker(whole, trials, false, true, (what, before, after, count) -> {}).run();
     return trials.measureResult();

@@ -23,6 +23,7 @@ import minos.history.History;
 import minos.history.Op;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
+import minos.run.series.TestRunner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -69,7 +70,7 @@ class ShrinkerTest {
     RunSchedule least =
         new Shrinker(
                 WHOLE,
-                new SimulatedTrials(ShrinkerTest::kills, () -> false, 1),
+                new SimulatedTrials(ShrinkerTest::kills, new TestRunner(1)),
                 false,
                 false,
                 this::step)
@@ -116,8 +117,7 @@ class ShrinkerTest {
                     it ->
                         it.faults().stream()
                             .anyMatch(entry -> entry.fault().family() == Fault.Family.KILL),
-                    () -> false,
-                    1),
+                    new TestRunner(1)),
                 false,
                 false,
                 this::step)
@@ -146,7 +146,7 @@ class ShrinkerTest {
     RunSchedule least =
         new Shrinker(
                 WHOLE.withMessageFaults(mishaps),
-                new SimulatedTrials(losesTheNinth, () -> false, 1),
+                new SimulatedTrials(losesTheNinth, new TestRunner(1)),
                 true,
                 false,
                 this::step)
@@ -158,11 +158,19 @@ class ShrinkerTest {
   @Test
   void gives_the_smallest_so_far_when_its_time_is_over() {
     int[] left = {9};
+    TestRunner runner = new TestRunner(1);
 
     RunSchedule least =
         new Shrinker(
                 WHOLE,
-                new SimulatedTrials(it -> writes(it, 17), () -> left[0]-- <= 0, 1),
+                new SimulatedTrials(
+                    it -> {
+                      if (--left[0] <= 0) {
+                        runner.stop();
+                      }
+                      return writes(it, 17);
+                    },
+                    runner),
                 true,
                 false,
                 this::step)
@@ -175,7 +183,8 @@ class ShrinkerTest {
   }
 
   private RunSchedule shrink(Predicate<RunSchedule> fails) {
-    return new Shrinker(WHOLE, new SimulatedTrials(fails, () -> false, 1), true, false, this::step)
+    return new Shrinker(
+            WHOLE, new SimulatedTrials(fails, new TestRunner(1)), true, false, this::step)
         .run();
   }
 

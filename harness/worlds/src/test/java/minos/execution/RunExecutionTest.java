@@ -97,7 +97,7 @@ class RunExecutionTest {
           @Override
           public void onPhase(String description) {
             if (description.equals("removing the cluster")) {
-              running.getFirst().abort();
+              running.getFirst().cancel();
             }
           }
         };

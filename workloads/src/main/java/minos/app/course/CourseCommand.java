@@ -10,20 +10,20 @@ import minos.app.course.CourseReport.TestOutcome;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.cli.ConsoleTestRun;
+import minos.cli.ConsoleRuns;
 import minos.cli.ExitCode;
-import minos.cli.StatusLine;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
+import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
-import minos.execution.RunSeries;
 import minos.local.CommandSplitter;
-import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.run.Test;
+import minos.run.series.Footprint;
+import minos.run.series.Job;
+import minos.run.series.TestRunner;
 import minos.systems.cs3700.Cs3700;
-import minos.time.RealTime;
 import minos.workload.ObjectWorkloads;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -103,7 +103,7 @@ public final class CourseCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
+  public Integer call() throws Exception {
     if (seeds < 1 || parallel < 1 || parallel > PARALLEL_MAX) {
       throw new BadArguments(
           "--seeds must be at least 1, --parallel 1 to %s, not %s, %s"
@@ -115,52 +115,42 @@ public final class CourseCommand implements Callable<Integer> {
     console.say(
         "course CS3700: %s, %d at a time"
             .formatted(CourseReport.formatCount(plannedTests.size()), parallel));
-    StatusLine status = new StatusLine(console, new RealTime()::nanos);
-    RunListener listener = parallel == 1 ? status : status.warningsOnly();
-    RunSeries runs = new RunSeries();
-    ConsoleTestRun.handleCtrlC(status, "no further test begins", runs::stop, runs::removeClusters);
+
     CourseReport report = new CourseReport(console);
     report.printHeading();
-    List<FileAccessException> reportErrors = new ArrayList<>();
-    runs.runAll(
-        plannedTests,
-        parallel,
-        planned -> run(planned, programCommand, runs, listener),
-        result -> {
-          status.clear();
-          try {
-            report.print(result);
-          } catch (FileAccessException e) {
-            reportErrors.add(e);
-          }
-          boolean firstTestFailedToStart =
-              result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst());
-          if (firstTestFailedToStart) {
-            runs.stop(); // the program would fail to start in every test
-          }
-        });
-    if (!reportErrors.isEmpty()) {
-      throw reportErrors.getFirst();
-    }
+    TestRunner runner = new TestRunner(parallel);
+    new ConsoleRuns(console, runner)
+        .runAll(
+            plannedTests,
+            new Footprint("course", /* isSimulated= */ false, /* canShare= */ true),
+            (planned, listener) -> job(planned, programCommand, runner, listener),
+            (planned, result, nanos) -> {
+              report.print(result);
+              // A program that does not start in the first test would not start in any.
+              return result.scored().isPresent() || !planned.equals(plannedTests.getFirst());
+            });
     report.printTotals(plannedTests.size());
     return ExitCode.of(report.worstValidity(plannedTests.size()));
   }
 
-  private TestOutcome run(
-      PlannedTest planned, List<String> programCommand, RunSeries runs, RunListener listener)
-      throws FileAccessException {
+  private Job<TestOutcome, Exception> job(
+      PlannedTest planned, List<String> programCommand, TestRunner runner, RunListener listener) {
     Test test = CourseTestBuilder.test(planned.config(), planned.seed(), programCommand);
     RunRequest request =
         RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results.folder());
-    try {
-      FinishedRun finished = runs.execute(request, listener);
-      return new TestOutcome(
-          planned,
-          Optional.of(ScoredRun.scoreAndSave(planned.config(), planned.seed(), finished)),
-          /* failure= */ "");
-    } catch (ClusterFailed e) {
-      return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
-    }
+    RunExecution run =
+        new RunExecution(request, listener, runner.memoryOf(request.system().storeName()));
+    return run.partOf(() -> {
+      try {
+        FinishedRun finished = run.execute();
+        return new TestOutcome(
+            planned,
+            Optional.of(ScoredRun.scoreAndSave(planned.config(), planned.seed(), finished)),
+            /* failure= */ "");
+      } catch (ClusterFailed e) {
+        return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
+      }
+    });
   }
 
   private List<String> programCommand() throws BadArguments {

@@ -21,6 +21,7 @@ import minos.raft.flaw.Flaw;
 import minos.raft.flaw.Flaws;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
+import minos.run.series.TestRunner;
 import minos.systems.RaftKv;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
@@ -59,7 +60,7 @@ class ReproductionCommandFinderTest {
   @Tag("computing")
   @Tag("nightly")
   void shows_it(String flaw) throws Exception {
-    FlawResult hunted = hunt(flaw).run(1, row -> {}).getFirst();
+    FlawResult hunted = hunt(flaw).run(new TestRunner(1), row -> {}).getFirst();
 
     assertEquals(1, hunted.caught(), hunted::toString);
     assertTrue(hunted.trials() <= SEEDS, hunted::toString);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,9 @@ import minos.raft.RaftRules;
 import minos.raft.flaw.Flaw;
 import minos.raft.flaw.FlawVisibility;
 import minos.raft.flaw.Flaws;
-import minos.run.ParallelRuns;
+import minos.run.series.Footprint;
+import minos.run.series.Job;
+import minos.run.series.TestRunner;
 import minos.suite.CaseReport;
 import minos.suite.SuiteReport;
 import minos.suite.finding.FindingSummary;
@@ -80,17 +83,24 @@ class NightsBenchmarkTest {
     Map<String, SimulatedNights> users = new LinkedHashMap<>();
     int threads = Runtime.getRuntime().availableProcessors();
 
-    ParallelRuns.runInOrder(
-        half,
-        threads,
-        flaw -> accept(flaw, groups),
-        (flaw, user) -> user.orThrow(Exception.class).ifPresent(it -> users.put(flaw, it)));
+    TestRunner runner = new TestRunner(threads);
+    runner.runInOrder(
+        half.iterator(),
+        Footprint.SIMULATED,
+        flaw -> job(() -> accept(flaw, groups)),
+        (flaw, user, nanos) -> {
+          user.ifPresent(it -> users.put(flaw, it));
+          return true;
+        });
     List<String> shown = List.copyOf(users.keySet());
-    ParallelRuns.runInOrder(
-        shown,
-        threads,
-        flaw -> addOthersAndFix(flaw, Objects.requireNonNull(users.get(flaw)), shown),
-        (flaw, hidden) -> System.out.println(flaw + " hides " + hidden.orThrow(Exception.class)));
+    runner.runInOrder(
+        shown.iterator(),
+        Footprint.SIMULATED,
+        flaw -> job(() -> addOthersAndFix(flaw, Objects.requireNonNull(users.get(flaw)), shown)),
+        (flaw, hidden, nanos) -> {
+          System.out.println(flaw + " hides " + hidden);
+          return true;
+        });
 
     System.out.printf(
         "held out: %s; %d of %d flaws show in their first night%n",
@@ -211,5 +221,9 @@ class NightsBenchmarkTest {
 
   private synchronized void add(Row row, int value) {
     table.computeIfAbsent(row, any -> new IntSummaryStatistics()).accept(value);
+  }
+
+  private static <R> Job<R, Exception> job(Callable<R> work) {
+    return work::call;
   }
 }

@@ -13,11 +13,10 @@ import minos.outcome.Finding;
 import minos.outcome.stack.Signature;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
+import minos.run.series.TestRunner;
 import minos.scenario.RunShrinker;
-import minos.shrink.ShrinkDeadline;
 import minos.suite.finding.Symptom;
 import minos.systems.RaftKv;
-import minos.time.RealTime;
 import minos.workload.ObjectWorkloads;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -47,7 +46,7 @@ class WholeRunScenarioTest {
             recorded,
             ObjectWorkloads.REGISTER,
             new RaftKv(),
-            new ShrinkDeadline(new RealTime(), Duration.ZERO),
+            new TestRunner().within(Duration.ZERO),
             RunShrinker.Listener.NONE);
 
     minos.run.Test scenario = shrinker.shrink(symptom, any -> true, results).scenario().test();

@@ -21,13 +21,13 @@ import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.SimulatedRun;
+import minos.run.series.TestRunner;
 import minos.shrink.FailureReproducer;
 import minos.shrink.RunSchedule;
 import minos.shrink.Shrinker;
 import minos.shrink.SimulatedTrials;
 import minos.text.TextTable;
 import minos.time.Durations;
-import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,7 +57,6 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   /** The numbers are the widths of the columns. */
   private static final TextTable TABLE = new TextTable(4, 46, 13, 8, 8, 9, 8, 0);
 
-  private final RealTime clock = new RealTime();
   private final Console console;
   private final InstalledExtensions extensions;
   private final List<RunSchedule> shrunkRuns = new ArrayList<>();
@@ -170,13 +169,9 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   }
 
   private void shrink(String flaw, String runLabel, FailureReproducer.Reproduction reproduction) {
-    long startNanos = clock.nanos();
+    TestRunner runner = new TestRunner().within(budget);
     RunSchedule original = reproduction.schedule();
-    SimulatedTrials trials =
-        new SimulatedTrials(
-            reproduction.reproducer(),
-            /* isTimeUp= */ () -> clock.nanos() - startNanos > budget.toNanos(),
-            Runtime.getRuntime().availableProcessors());
+    SimulatedTrials trials = new SimulatedTrials(reproduction.reproducer(), runner);
     boolean reportsLeader = reproduction.reproducer().system().tellsWhoLeads();
     Shrinker.Listener ignoreReductions = (reduction, before, after, runs) -> {};
     RunSchedule minimal =
@@ -193,7 +188,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
             original.nodeCount() + " to " + minimal.nodeCount(),
             original.clientCount() + " to " + minimal.clientCount(),
             Durations.readable(minimal.endNanos()),
-            Durations.readable(clock.nanos() - startNanos)));
+            Durations.readable(runner.elapsedNanos())));
   }
 
   private static Test test(

@@ -20,25 +20,24 @@ import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
+import minos.cli.ConsoleRuns;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.RunOptionsMixin;
-import minos.cli.run.RepeatedRuns;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.Traced;
 import minos.cluster.World;
-import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.history.write.JsonLines;
 import minos.local.Folders;
-import minos.results.FileAccessException;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.loop.SimulatedRun;
+import minos.run.series.TestRunner;
 import minos.text.Sha256;
 import minos.time.Durations;
 import minos.time.RealTime;
@@ -102,7 +101,7 @@ final class SimBenchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadArguments, IOException, FileAccessException, ClusterFailed {
+  public Integer call() throws Exception {
     RunDescription options = runOptions.values().withDefault(RunOptions.WORLD, World.SIM);
     BadArguments.unless(
         options.get(RunOptions.WORLD).hasVirtualTime(),
@@ -115,40 +114,45 @@ final class SimBenchCommand implements Callable<Integer> {
     try {
       RunRequest request =
           run.toRequest(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
-      Validity sequential = runSequentially(request);
-      Validity parallel = runInParallel(request);
+      List<Validity> verdicts = new ArrayList<>();
+      runSequentially(request, verdicts);
+      runInParallel(request, verdicts);
       return checkDeterminism(request.test())
-          ? ExitCode.of(sequential.and(parallel))
+          ? ExitCode.of(verdicts.stream().reduce(Validity.VALID, Validity::and))
           : ExitCode.FAILED;
     } finally {
       Folders.delete(folder);
     }
   }
 
-  private Validity runSequentially(RunRequest request) throws FileAccessException, ClusterFailed {
-    List<RepeatedRuns.Result> results = new ArrayList<>();
-    new RepeatedRuns(request, runs, /* threads= */ 1, RunListener.NONE).run(results::add);
-    List<Long> sortedNanos =
-        results.stream().map(RepeatedRuns.Result::elapsedNanos).sorted().toList();
+  private void runSequentially(RunRequest request, List<Validity> verdicts) throws Exception {
+    List<Long> runNanos = new ArrayList<>();
+    new ConsoleRuns(console, new TestRunner(1))
+        .withNextSeeds(
+            request,
+            runs,
+            (number, report, nanos) -> {
+              runNanos.add(nanos);
+              return verdicts.add(report.outcome().validity());
+            });
+    List<Long> sortedNanos = runNanos.stream().sorted().toList();
     printLine(
         "%s runs of %s one by one: first %s, median %s, longest %s"
             .formatted(
                 runs,
                 Durations.label(request.test().time()),
-                Durations.readable(results.getFirst().elapsedNanos()),
+                Durations.readable(runNanos.getFirst()),
                 Durations.readable(sortedNanos.get(sortedNanos.size() / 2)),
                 Durations.readable(sortedNanos.getLast())));
-    return worstValidity(results);
   }
 
-  private Validity runInParallel(RunRequest request) throws FileAccessException, ClusterFailed {
-    int threads = Runtime.getRuntime().availableProcessors();
-    List<RepeatedRuns.Result> results = new ArrayList<>();
-    long startNanos = clock.nanos();
-    new RepeatedRuns(request, runs, threads, RunListener.NONE).run(results::add);
-    long perMinute = Math.round(runs * NANOS_PER_MINUTE / Math.max(1, clock.nanos() - startNanos));
-    printLine("%s at a time: %s runs per minute".formatted(threads, perMinute));
-    return worstValidity(results);
+  private void runInParallel(RunRequest request, List<Validity> verdicts) throws Exception {
+    TestRunner runner = new TestRunner();
+    new ConsoleRuns(console, runner)
+        .withNextSeeds(
+            request, runs, (number, report, nanos) -> verdicts.add(report.outcome().validity()));
+    long perMinute = Math.round(runs * NANOS_PER_MINUTE / Math.max(1, runner.elapsedNanos()));
+    printLine("%s at a time: %s runs per minute".formatted(runner.threads(), perMinute));
   }
 
   /**
@@ -226,12 +230,6 @@ final class SimBenchCommand implements Callable<Integer> {
       throw new UncheckedIOException(e);
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  private static Validity worstValidity(List<RepeatedRuns.Result> results) {
-    return results.stream()
-        .map(RepeatedRuns.Result::validity)
-        .reduce(Validity.VALID, Validity::and);
   }
 
   private void printLine(String line) {

@@ -26,12 +26,10 @@ import minos.outcome.StoreFailure;
 import minos.outcome.stack.Signature;
 import minos.report.FaultPeriod;
 import minos.report.Paint;
-import minos.report.file.RunReportWriter;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
 import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.Percentiles;
-import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.run.trust.CrashFindings;
 import minos.suite.CaseRunResult;
@@ -50,7 +48,8 @@ public final class CaseRunResultFactory {
    * @param wallNanos real time from start to verdict
    */
   public static CaseRunResult of(
-      FinishedRun finished, String store, RunReport report, Path resultsFolder, long wallNanos) {
+      RunReport report, String store, Path resultsFolder, long wallNanos) {
+    FinishedRun finished = report.finished();
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().storeFailure();
     boolean hasFinding =
@@ -308,18 +307,5 @@ public final class CaseRunResultFactory {
         && !outcome.hasDoubtFrom(RunCheck.OVERLOAD)
         && !outcome.hasDoubtFrom(RunCheck.DAMAGE)
         && stayed.stream().allMatch(it -> it.fault().family() == Fault.Family.MEMBERS);
-  }
-
-  /**
-   * Writes the report of a run in a batch. A valid simulated run keeps only its summary, since its
-   * seed reproduces the rest.
-   */
-  public static RunReport writeReport(FinishedRun finished) throws FileAccessException {
-    if (finished.outcome().validity() != Validity.VALID || !finished.info().test().isSimulated()) {
-      return RunReportWriter.write(finished);
-    }
-    RunReport report = RunReportWriter.writeStatistics(finished);
-    finished.folder().deleteAllButSummary();
-    return report;
   }
 }

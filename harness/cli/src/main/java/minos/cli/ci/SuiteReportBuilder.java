@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.json.JsonTrees;
+import minos.quarantine.Quarantine;
 import minos.results.RepeatCommandBuilder;
 import minos.results.SoftwareVersions;
 import minos.run.Test;
@@ -40,12 +41,17 @@ public final class SuiteReportBuilder {
     this.store = store;
   }
 
-  public void add(Test test, CaseRunResult result) {
-    SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test));
+  /**
+   * Adds a run.
+   *
+   * @param acceptedBy the quarantine that keeps its failure from failing the report
+   */
+  public void add(Test test, CaseRunResult result, Optional<Quarantine> acceptedBy) {
+    SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test)).withStoreName(store);
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(
-        CaseReport.of(
-            suiteCase.withStoreName(store), List.of(result), /* quarantine= */ List.of(), today));
+    CaseReport report =
+        CaseReport.of(suiteCase, List.of(result), /* quarantine= */ List.of(), today);
+    cases.add(acceptedBy.map(report::quarantinedBy).orElse(report));
   }
 
   /**
@@ -60,20 +66,21 @@ public final class SuiteReportBuilder {
             ? List.of()
             : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
     return new SuiteReport(
-        new SuiteReport.Request(
-            SUITE_NAME,
-            /* file= */ "",
-            /* digest= */ "",
-            /* shard= */ Optional.empty(),
-            /* budget= */ Optional.empty(),
-            /* requiredCases= */ Optional.empty()),
-        started,
-        wallTime,
-        /* complete= */ true,
-        softwareVersions(),
-        problems,
-        List.copyOf(cases),
-        FindingSummary.NONE);
+            new SuiteReport.Request(
+                SUITE_NAME,
+                /* file= */ "",
+                /* digest= */ "",
+                /* shard= */ Optional.empty(),
+                /* budget= */ Optional.empty(),
+                /* requiredCases= */ Optional.empty()),
+            started,
+            wallTime,
+            /* complete= */ true,
+            softwareVersions(),
+            problems,
+            List.copyOf(cases),
+            FindingSummary.NONE)
+        .withNotRunProblems();
   }
 
   public static Map<String, String> softwareVersions() {

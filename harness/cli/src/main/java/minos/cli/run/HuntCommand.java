@@ -31,7 +31,7 @@ import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
-import minos.time.RealTime;
+import minos.run.series.TestRunner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +68,7 @@ import picocli.CommandLine.Option;
       "  minos hunt --json matrix.json --compare old.json"
     })
 public final class HuntCommand implements Callable<Integer> {
-  private final RealTime clock = new RealTime();
+
   private final Console console;
   private final InstalledExtensions extensions;
 
@@ -177,7 +177,6 @@ public final class HuntCommand implements Callable<Integer> {
                     baselineFile == null ? List.of() : List.of(baselineFile)));
     Map<String, HuntResultJson.PreviousResult> baseline = readBaseline();
     ArgumentChecks.requirePositive("--threads", threads);
-    int parallelism = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
 
     for (Workload workload : workloads.values()) {
       SettingsValidator.validate(baseTest.clients(), workload);
@@ -196,10 +195,10 @@ public final class HuntCommand implements Callable<Integer> {
                 budget,
                 huntOptions.detectors()));
     printer.printHeader(flaws, conditions.size(), budget);
-    InterruptHandlers.installForSeries(console, hunt::stop, /* abort= */ () -> {});
-    long startNanos = clock.nanos();
-    List<FlawResult> rows = hunt.run(parallelism, printer::print);
-    printer.printSummary(rows, huntOptions.skippedFlaws(system), clock.nanos() - startNanos);
+    TestRunner runner = threads == null ? new TestRunner() : new TestRunner(threads);
+    InterruptHandlers.install(runner, console::complain, InterruptHandlers.NO_FURTHER_RUN);
+    List<FlawResult> rows = hunt.run(runner, printer::print);
+    printer.printSummary(rows, huntOptions.skippedFlaws(system), runner.elapsedNanos());
     if (json.isPresent()) {
       json.get().write(HuntResultJson.toJson(rows) + "\n");
     }

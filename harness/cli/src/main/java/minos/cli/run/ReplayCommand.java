@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +16,7 @@ import minos.check.Validity;
 import minos.cli.ArgumentChecks;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.cli.ConsoleTestRun;
+import minos.cli.ConsoleRuns;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.RunArgument;
@@ -32,8 +34,8 @@ import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultScript;
 import minos.hunt.ConfidenceInterval;
 import minos.outcome.Outcome;
+import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
-import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
@@ -44,6 +46,7 @@ import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.run.series.TestRunner;
 import minos.scenario.TimedSearch;
 import minos.shrink.RunSchedule;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +128,7 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
+  public Integer call() throws Exception {
     ArgumentChecks.requirePositive("--slower", slowdownFactor);
     int times = Objects.requireNonNullElse(requestedTimes, 1);
     ArgumentChecks.requirePositive("--times", times);
@@ -148,26 +151,30 @@ public final class ReplayCommand implements Callable<Integer> {
             && VerdictJson.readRunOutcome(recordedFolder.get())
                 .filter(Outcome::hasNodeViolation)
                 .isPresent();
-    Validity worstValidity = Validity.VALID;
-    int failedRuns = 0;
-    boolean historiesMatch = true;
-    ConsoleTestRun runner =
-        new ConsoleTestRun(
-            console,
-            it -> Optional.of(new ShortRepeatCommand(extensions).forRun(it)),
-            /* isVerbose= */ false);
-    int runs = 0;
-    for (; runs < times && !runner.isStopped(); runs++) {
-      FinishedRun finished = runner.execute(request(test.withNodeChecks(checksNodes)));
-      Validity validity = finished.outcome().validity();
-      worstValidity = worstValidity.and(validity);
-      failedRuns += validity == Validity.INVALID ? 1 : 0;
-      if (recordedFolder.isPresent() && !runner.isStopped()) {
-        historiesMatch &= compareHistories(recordedFolder.get(), finished.folder(), test);
-      }
-    }
+    List<Validity> verdicts = new ArrayList<>();
+    List<Boolean> historiesMatch = new ArrayList<>();
+    TestRunner runner = new TestRunner();
+    new ConsoleRuns(console, runner)
+        .repeat(
+            request(test.withNodeChecks(checksNodes)),
+            times,
+            (any, report, nanos) -> {
+              Optional<String> repeat =
+                  Optional.of(new ShortRepeatCommand(extensions).forRun(report.finished()));
+              console.print(
+                  TerminalReport.of(
+                      report, console.paint(), console.columns(), repeat, /* isVerbose= */ false));
+              verdicts.add(report.outcome().validity());
+              if (recordedFolder.isPresent() && !runner.isStopped()) {
+                historiesMatch.add(
+                    compareHistories(recordedFolder.get(), report.finished().folder(), test));
+              }
+              return true;
+            });
+    int runs = verdicts.size();
+    Validity worstValidity = verdicts.stream().reduce(Validity.VALID, Validity::and);
     if (times > 1) {
-      printFailureRate(failedRuns, runs);
+      printFailureRate(Collections.frequency(verdicts, Validity.INVALID), runs);
     }
     if (runs < times) {
       console.say("stopped after %d of %d runs".formatted(runs, times));
@@ -181,7 +188,7 @@ public final class ReplayCommand implements Callable<Integer> {
       console.say("UNKNOWN: this is not the run that failed, so its pass confirms no fix");
       return ExitCode.UNKNOWN;
     }
-    return historiesMatch ? ExitCode.of(worstValidity) : ExitCode.FAILED;
+    return historiesMatch.contains(false) ? ExitCode.FAILED : ExitCode.of(worstValidity);
   }
 
   private static long parseSeed(String digits) throws BadArguments {
@@ -193,7 +200,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private int replayScenario(Path file) throws BadArguments, FileAccessException, ClusterFailed {
+  private int replayScenario(Path file) throws Exception {
     Scenario scenario =
         readScenario(file)
             .orElseThrow(() ->

@@ -11,22 +11,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import minos.check.Validity;
 import minos.cli.Console;
-import minos.cli.ConsoleTestRun;
+import minos.cli.ConsoleRuns;
 import minos.cli.ExitCode;
-import minos.cli.StatusLine;
-import minos.cluster.ClusterFailed;
-import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.hunt.ConfidenceInterval;
 import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
-import minos.results.FileAccessException;
 import minos.results.Scenario;
-import minos.scenario.TimedSearch;
+import minos.run.series.TestRunner;
 import minos.time.Durations;
-import minos.time.RealTime;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -39,65 +34,54 @@ record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MAX = 100;
 
   /** Repeats the scenario, prints the result, and returns the exit code. */
-  int run(RunRequest firstRequest, Optional<Integer> requestedRuns)
-      throws FileAccessException, ClusterFailed {
+  int run(RunRequest firstRequest, Optional<Integer> requestedRuns) throws Exception {
     int plannedRuns = requestedRuns.orElseGet(this::requiredRuns);
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
     // Spare runs make up for unknown verdicts, which would make git bisect skip the commit.
     int spareRuns = requestedRuns.isEmpty() ? plannedRuns / 4 : 0;
-    // As many at a time as when the rate of the scenario was measured.
-    int threads = TimedSearch.parallelism(firstRequest.system(), firstRequest.test());
-    RepeatedRuns runs =
-        new RepeatedRuns(firstRequest, plannedRuns + spareRuns, threads, RunListener.NONE);
-    ConsoleTestRun.handleCtrlC(
-        new StatusLine(console, new RealTime()::nanos),
-        "no further run begins",
-        runs::stop,
-        runs::abort);
+
     List<Validity> verdicts = new ArrayList<>();
     List<List<Finding>> findingsByFailedRun = new ArrayList<>();
     List<List<NotTested>> notTested = new ArrayList<>();
     AtomicBoolean isDecided = new AtomicBoolean();
-    runs.run(result -> {
-      if (isDecided.get() && result.validity() != Validity.INVALID) {
-        return; // a spare run that was cut short
-      }
-      console.say(
-          "%3d of %d  %-16s %s"
-              .formatted(
-                  verdicts.size() + 1,
-                  Math.max(plannedRuns, verdicts.size() + 1),
-                  result.report().map(VerdictLine::verdict).orElse("valid"),
-                  Durations.readable(result.elapsedNanos())));
-      // Print one report per kind of verdict.
-      if (!verdicts.contains(result.validity())) {
-        result
-            .report()
-            .ifPresent(report ->
+    new ConsoleRuns(console, new TestRunner())
+        .withNextSeeds(
+            firstRequest,
+            plannedRuns + spareRuns,
+            (number, report, nanos) -> {
+              Validity validity = report.outcome().validity();
+              if (isDecided.get() && validity != Validity.INVALID) {
+                return false; // a spare run that was cut short
+              }
+              console.say(
+                  "%3d of %d  %-16s %s"
+                      .formatted(
+                          verdicts.size() + 1,
+                          Math.max(plannedRuns, verdicts.size() + 1),
+                          validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
+                          Durations.readable(nanos)));
+              // Print one report per kind of verdict.
+              if (validity != Validity.VALID && !verdicts.contains(validity)) {
                 console.print(
-                    TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true)));
-      }
-      verdicts.add(result.validity());
-      result
-          .report()
-          .map(report -> report.outcome().distinctFindings())
-          .filter(findings -> !findings.isEmpty())
-          .ifPresent(findingsByFailedRun::add);
-      notTested.add(result.caseResult().notTested());
-      // Stop once the finding has reproduced: further runs serve only to confirm a fix.
-      boolean hasReproduced =
-          requestedRuns.isEmpty()
-              && verdicts.size() >= RUNS_MIN
-              && findingsByFailedRun.stream()
-                  .flatMap(List::stream)
-                  .anyMatch(this::isRecordedFinding);
-      int conclusiveRuns =
-          Collections.frequency(verdicts, Validity.VALID) + findingsByFailedRun.size();
-      if (hasReproduced || conclusiveRuns == plannedRuns) {
-        isDecided.set(true);
-        runs.stop();
-      }
-    });
+                    TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true));
+              }
+              verdicts.add(validity);
+              if (!report.outcome().findings().isEmpty()) {
+                findingsByFailedRun.add(report.outcome().distinctFindings());
+              }
+              notTested.add(report.finished().coverage().notTested());
+              // Stop once the finding has reproduced: further runs serve only to confirm a fix.
+              boolean hasReproduced =
+                  requestedRuns.isEmpty()
+                      && verdicts.size() >= RUNS_MIN
+                      && findingsByFailedRun.stream()
+                          .flatMap(List::stream)
+                          .anyMatch(this::isRecordedFinding);
+              int conclusiveRuns =
+                  Collections.frequency(verdicts, Validity.VALID) + findingsByFailedRun.size();
+              isDecided.compareAndSet(false, hasReproduced || conclusiveRuns == plannedRuns);
+              return !isDecided.get();
+            });
     printResult(verdicts, findingsByFailedRun, notTested);
     int requiredPasses = findingsByFailedRun.isEmpty() ? plannedRuns : verdicts.size();
     return ExitCode.of(validity(verdicts, requiredPasses));

@@ -8,9 +8,9 @@ import java.util.concurrent.Callable;
 import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
+import minos.cli.InterruptHandlers;
 import minos.cli.RunArgument;
 import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
@@ -28,11 +28,10 @@ import minos.results.Scenario;
 import minos.results.VerdictJson;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.series.TestRunner;
 import minos.scenario.RunShrinker;
-import minos.shrink.ShrinkDeadline;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
-import minos.time.RealTime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,7 +69,7 @@ import picocli.CommandLine.Parameters;
       "  minos shrink latest --budget 5m       for a store that starts slowly"
     })
 public final class ShrinkCommand implements Callable<Integer> {
-  private final RealTime clock = new RealTime();
+
   private final Console console;
   private final InstalledExtensions extensions;
 
@@ -96,22 +95,19 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 60s");
-    ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
+    TestRunner runner = new TestRunner().within(budget);
     RecordedRun recorded = RecordedRun.read(chooseRun());
     Test test = recorded.info().test();
     SystemUnderTest system = extensions.system(test.deployment());
     Workload workload = extensions.workload(test);
-    ShrinkProgress progress = new ShrinkProgress(console, deadline);
-    ConsoleTestRun.handleCtrlC(
-        progress.status(),
-        "the smallest run that has failed is kept",
-        deadline::expireNow,
-        /* abort= */ () -> {});
+    ShrinkProgress progress = new ShrinkProgress(console, runner);
+    InterruptHandlers.install(
+        runner, progress.status()::onWarning, "the smallest run that has failed is kept");
     results.prepareFolder(console);
     Optional<RunShrinker.Result> result =
-        new RunShrinker(recorded, workload, system, deadline, progress).shrink(results.folder());
+        new RunShrinker(recorded, workload, system, runner, progress).shrink(results.folder());
     if (result.isEmpty()) {
-      console.complain(recorded.folder().path() + whyNotShrunk(test, deadline));
+      console.complain(recorded.folder().path() + whyNotShrunk(test, runner));
       return ExitCode.UNKNOWN;
     }
     progress.printSummary(
@@ -119,11 +115,11 @@ public final class ShrinkCommand implements Callable<Integer> {
     return report(result.get(), recorded.folder());
   }
 
-  private String whyNotShrunk(Test test, ShrinkDeadline deadline) {
+  private String whyNotShrunk(Test test, TestRunner runner) {
     if (!test.isSimulated()) {
       return " has no violation, so there is nothing to shrink";
     }
-    return deadline.hasExpired()
+    return runner.isOver()
         ? ": the run could not be repeated within --budget %s; allow more time"
             .formatted(Durations.label(budget))
         : ": the run does not fail when it is repeated, so there is nothing to shrink";
@@ -149,7 +145,13 @@ public final class ShrinkCommand implements Callable<Integer> {
       return ExitCode.UNKNOWN;
     }
     FinishedRun smallest = result.run().get();
-    new ConsoleTestRun(console).report(smallest);
+    console.print(
+        TerminalReport.of(
+            RunReportWriter.write(smallest),
+            console.paint(),
+            console.columns(),
+            Optional.of(smallest.info().repeatCommand(smallest.folder().path().toString())),
+            /* isVerbose= */ false));
     saveScenario(result, smallest.folder());
     return smallest.info().test().isSimulated()
         ? ExitCode.of(smallest.outcome().validity())

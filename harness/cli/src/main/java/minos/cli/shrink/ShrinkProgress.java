@@ -3,17 +3,17 @@ package minos.cli.shrink;
 import java.util.Locale;
 import minos.cli.Console;
 import minos.cli.StatusLine;
+import minos.hunt.BugDetector;
 import minos.outcome.Finding;
 import minos.report.Paint;
+import minos.run.series.TestRunner;
 import minos.scenario.RunShrinker;
 import minos.scenario.ScheduleSizeText;
 import minos.shrink.FailedRun;
 import minos.shrink.FailureReproducer.Reproduction;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution.Ending;
-import minos.shrink.ShrinkDeadline;
 import minos.time.Durations;
-import minos.time.RealTime;
 
 /**
  * Prints a line for each shrinking trial: whether it failed, the size of its schedule, and the
@@ -24,14 +24,14 @@ final class ShrinkProgress implements RunShrinker.Listener {
   private static final long SILENCE_MAX_NANOS = 15_000_000_000L;
 
   private final Console console;
-  private final ShrinkDeadline deadline;
+  private final TestRunner runner;
   private final StatusLine status;
   private long nanosLeftAtLastLine = Long.MAX_VALUE;
 
-  ShrinkProgress(Console console, ShrinkDeadline deadline) {
+  ShrinkProgress(Console console, TestRunner runner) {
     this.console = console;
-    this.deadline = deadline;
-    this.status = new StatusLine(console, new RealTime()::nanos);
+    this.runner = runner;
+    this.status = new StatusLine(console, runner::elapsedNanos);
   }
 
   StatusLine status() {
@@ -40,17 +40,10 @@ final class ShrinkProgress implements RunShrinker.Listener {
 
   @Override
   public void onExactStart(Reproduction reproduction) {
-    String problem =
-        switch (reproduction.reproducer().detector()) {
-          case HISTORY -> "";
-          case INVARIANT -> "the nodes violated their protocol";
-          case NODE -> "a node stopped itself";
-          case LIVENESS -> "the nodes did not recover";
-        };
-    if (!problem.isEmpty()) {
+    if (reproduction.reproducer().detector() != BugDetector.HISTORY) {
       printLine(
-          "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
-              .formatted(problem, reproduction.title()));
+          "clients saw no violation; looking for the smallest run in which this happens: "
+              + Paint.harmless(reproduction.summary()));
     }
     printLine(ScheduleSizeText.of(reproduction.schedule()));
     reproduction.reproducer().bug().ifPresent(it -> printGoal(it.finding()));
@@ -66,20 +59,17 @@ final class ShrinkProgress implements RunShrinker.Listener {
   }
 
   @Override
-  public void onTimedStart(FailedRun<?> recorded, Finding finding, int parallelism) {
+  public void onTimedStart(FailedRun<?> recorded, Finding finding) {
     printLine(ScheduleSizeText.of(recorded.schedule()));
     int contradictionSize = recorded.contradiction().size();
     printLine(
-        "%s%s, for at most %s"
+        "%slooking for at most %s"
             .formatted(
                 contradictionSize == 0
                     ? ""
                     : "%s contradict each other; "
                         .formatted(ScheduleSizeText.pluralize(contradictionSize, "operation")),
-                parallelism == 1
-                    ? "one run after the other"
-                    : "up to " + parallelism + " runs at a time",
-                Durations.readable(deadline.budgetNanos())));
+                Durations.readable(runner.budgetNanos())));
     printGoal(finding);
   }
 
@@ -111,7 +101,7 @@ final class ShrinkProgress implements RunShrinker.Listener {
         "%s under way, %s left"
             .formatted(
                 ScheduleSizeText.pluralize(activeRuns, "run"),
-                Durations.readable(Math.max(0, deadline.remainingNanos())));
+                Durations.readable(runner.remainingNanos()));
     boolean canOverwriteLines = console.live();
     if (canOverwriteLines) {
       status.at(waitingText, /* progress= */ "");
@@ -139,14 +129,14 @@ final class ShrinkProgress implements RunShrinker.Listener {
   void printLine(String line) {
     status.clear();
     console.say(line);
-    nanosLeftAtLastLine = deadline.remainingNanos();
+    nanosLeftAtLastLine = runner.remainingNanos();
   }
 
   private long nanosSinceLastLine() {
-    return nanosLeftAtLastLine - deadline.remainingNanos();
+    return nanosLeftAtLastLine - runner.remainingNanos();
   }
 
   private String elapsed() {
-    return Durations.readable(deadline.budgetNanos() - deadline.remainingNanos());
+    return Durations.readable(runner.elapsedNanos());
   }
 }

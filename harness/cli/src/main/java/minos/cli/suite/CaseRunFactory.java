@@ -15,18 +15,17 @@ import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.World;
 import minos.execution.KilledRunCheck;
 import minos.execution.RunRequest;
-import minos.fault.Situation;
+import minos.report.file.RunReportWriter;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.StartedRuns;
 import minos.run.RunOptions;
 import minos.run.StoreMemory;
+import minos.run.series.Job;
 import minos.scenario.RetryWithoutDamage;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
-import minos.suite.finding.FindingMemory;
-import minos.suite.finding.PassedRuns;
 import minos.suite.schedule.ScheduledRun;
 
 /**
@@ -40,7 +39,7 @@ final class CaseRunFactory {
   private final Path results;
   private final SuiteFolder folder;
   private final boolean hasNamedEngines;
-  private final Map<String, StoreMemory> memoriesByStore = new HashMap<>();
+
   private final Deque<String> freeEngines;
   private final Map<ScheduledRun, String> enginesByRun = new HashMap<>();
   private final CasePrerequisiteCheck prerequisites;
@@ -88,7 +87,8 @@ final class CaseRunFactory {
     }
   }
 
-  CaseRun create(ScheduledRun run, List<CaseRunResult> earlierAttempts)
+  Job<CaseRunResult, Exception> create(
+      ScheduledRun run, List<CaseRunResult> earlierAttempts, StoreMemory memory)
       throws FileAccessException, BadArguments {
     SuiteCase testCase = run.effectiveCase();
     var started = new StartedRuns.Entry(run.index(), folder.startedRuns().file());
@@ -98,7 +98,7 @@ final class CaseRunFactory {
       boolean endsEarly = run.endsAtViolation() && !testCase.isSimulated();
       return new LocalCaseRun(
           endsEarly ? request.with(request.test().with(RunOptions.FAIL_FAST, true)) : request,
-          memoryOf(testCase.store()),
+          memory,
           parser.repeatCommandBuilder(),
           started);
     }
@@ -124,9 +124,8 @@ final class CaseRunFactory {
     FinishedRun finished = checked.get();
     return Optional.of(
         CaseRunResultFactory.of(
-                finished,
+                RunReportWriter.writeInSeries(finished),
                 request.system().storeName(),
-                CaseRunResultFactory.writeReport(finished),
                 results,
                 /* wallNanos= */ 0)
             .withCommand(parser.repeatCommandBuilder().forRun(finished)));
@@ -151,23 +150,6 @@ final class CaseRunFactory {
     return last.finding().isEmpty() && last.folder().isPresent()
         ? RetryWithoutDamage.of(request, new RunFolder(results.resolve(last.folder().get())))
         : request;
-  }
-
-  /**
-   * Loads the coverage counts of earlier nightly runs, so that new runs target the rarest
-   * situations (cluster states that take several faults).
-   */
-  void loadCoverage(FindingMemory memory) {
-    for (PassedRuns night : memory.passedRuns()) {
-      for (Situation situation : Situation.values()) {
-        memoryOf(night.store())
-            .addSituation(situation, night.countsBySituation().getOrDefault(situation.label(), 0));
-      }
-    }
-  }
-
-  private StoreMemory memoryOf(String store) {
-    return memoriesByStore.computeIfAbsent(store, any -> new StoreMemory());
   }
 
   /** Makes the Docker engine of a finished run available for the next. */

@@ -9,26 +9,25 @@ import minos.cluster.SystemUnderTest;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
-import minos.report.run.RunReport;
+import minos.report.file.RunReportWriter;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
 import minos.results.StartedRuns;
-import minos.run.RunResult;
-import minos.run.RunStatus;
 import minos.run.StoreMemory;
+import minos.run.series.Job;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
 /** Runs a case in this process. */
-final class LocalCaseRun implements CaseRun {
+final class LocalCaseRun implements Job<CaseRunResult, Exception> {
   private final RunExecution run;
   private final Path results;
   private final SystemUnderTest system;
   private final ShortRepeatCommand repeatCommands;
-  private final boolean isSimulated;
+
   private final AtomicBoolean wasStopped = new AtomicBoolean();
-  private volatile boolean isStarting = true;
+
   private final RealTime clock = new RealTime();
 
   LocalCaseRun(
@@ -39,17 +38,12 @@ final class LocalCaseRun implements CaseRun {
     this.results = request.resultsFolder();
     this.repeatCommands = repeatCommands;
     this.system = request.system();
-    this.isSimulated = request.test().isSimulated();
+
     RunListener startupListener =
         new RunListener() {
           @Override
           public void onFolder(RunFolder folder) {
             started.note(folder);
-          }
-
-          @Override
-          public void onStatus(RunStatus status) {
-            isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
           }
         };
     this.run = new RunExecution(request, startupListener, memory);
@@ -57,7 +51,7 @@ final class LocalCaseRun implements CaseRun {
 
   @Override
   public boolean isStarting() {
-    return isStarting;
+    return run.isStarting();
   }
 
   @Override
@@ -65,10 +59,12 @@ final class LocalCaseRun implements CaseRun {
     long startNanos = clock.nanos();
     try {
       FinishedRun finished = run.execute();
-      RunReport report = CaseRunResultFactory.writeReport(finished);
       CaseRunResult result =
           CaseRunResultFactory.of(
-              finished, system.storeName(), report, results, clock.nanos() - startNanos);
+              RunReportWriter.writeInSeries(finished),
+              system.storeName(),
+              results,
+              clock.nanos() - startNanos);
       // Shorten the repeat command only for failed cases; the others never print it.
       return result.ending() == CaseRunResult.Ending.VALID
           ? result
@@ -78,6 +74,7 @@ final class LocalCaseRun implements CaseRun {
     }
   }
 
+  /** The second call also stops the check. */
   @Override
   public void stop() {
     if (wasStopped.getAndSet(true)) {
@@ -89,14 +86,12 @@ final class LocalCaseRun implements CaseRun {
 
   @Override
   public void cancel() {
-    run.abort();
+    run.cancel();
   }
 
   @Override
-  public void abortAndRemoveCluster() {
-    if (!isSimulated) {
-      run.abort();
-    }
+  public void removeCluster() {
+    run.cancel();
     run.removeCluster();
   }
 }

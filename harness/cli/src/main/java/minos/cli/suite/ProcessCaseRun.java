@@ -12,6 +12,7 @@ import minos.cli.Main;
 import minos.local.LocalProgram;
 import minos.results.FileAccessException;
 import minos.results.StartedRuns;
+import minos.run.series.Job;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.report.SuiteJson;
@@ -19,7 +20,7 @@ import minos.time.RealTime;
 import minos.time.WallClock;
 
 /** Runs a case in a process of its own, so that it can have its own Docker engine. */
-final class ProcessCaseRun implements CaseRun {
+final class ProcessCaseRun implements Job<CaseRunResult, Exception> {
   private static final String ERROR_PREFIX = "minos: ";
   private final SuiteCase testCase;
   private final List<String> moreArguments;
@@ -85,7 +86,7 @@ final class ProcessCaseRun implements CaseRun {
 
   /** Sends two signals: on the second one the run removes its containers and ends. */
   @Override
-  public void abortAndRemoveCluster() {
+  public void removeCluster() {
     stop();
     stop();
   }

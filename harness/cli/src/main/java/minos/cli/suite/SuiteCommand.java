@@ -3,7 +3,6 @@ package minos.cli.suite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +15,7 @@ import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
-import minos.cli.InterruptHandlers;
 import minos.cli.ci.CiReportOptions;
-import minos.cli.ci.SuiteReportBuilder;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.ClusterFailed;
@@ -26,19 +23,13 @@ import minos.local.Folders;
 import minos.report.Paint;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
-import minos.suite.CaseReport;
-import minos.suite.Suite;
+import minos.run.series.TestRunner;
 import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 import minos.suite.SuiteReport;
 import minos.suite.SuiteShard;
 import minos.suite.finding.FindingMemory;
-import minos.suite.finding.FindingSummary;
-import minos.suite.report.AttemptJson;
 import minos.suite.report.SkippedCases;
-import minos.suite.schedule.SuiteConfig;
-import minos.suite.triage.FindingMatcher;
-import minos.time.WallClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -170,7 +161,7 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadArguments, FileAccessException, ClusterFailed, IOException {
+  public Integer call() throws Exception {
     ArgumentChecks.requirePositive("--parallel", parallel);
     validateEngines();
     CaseParser parser = new CaseParser(extensions);
@@ -193,7 +184,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     loaded.seedsNote().ifPresent(console::say);
     try (Knossos knossos = secondOpinion.startKnossos()) {
-      return execute(loaded, plan, request(loaded, selectedShard), parser, knossos);
+      return execute(loaded, request(loaded, selectedShard), parser, knossos);
     }
   }
 
@@ -265,87 +256,30 @@ public final class SuiteCommand implements Callable<Integer> {
 
   private int execute(
       SuiteLoader.LoadedSuite loaded,
-      SuitePlan plan,
       SuiteReport.Request request,
       CaseParser parser,
       @Nullable Knossos knossos)
-      throws BadArguments, FileAccessException {
+      throws Exception {
     reports.invalidateOldReports();
     results.prepareFolder(console);
-    Optional<SuiteReport> baselineReport =
-        baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline));
-    FindingsFolder findingsFolder = findings.folder(results.folder(), plan.suite());
-    TestedSources sources = TestedSources.of(loaded.plan(), findingsFolder.path());
-    Optional<SuiteFolder> resumedFolder =
-        resume
-            ? SuiteFolder.findUnfinished(
-                results.folder(), request, sources, Optional.ofNullable(budget))
-            : Optional.empty();
-
-    FindingMemory pastFindings = findingsFolder.read();
-    Instant now = WallClock.now();
-    SuiteFolder folder =
-        resumedFolder.isPresent()
-            ? resumedFolder.get()
-            : SuiteFolder.create(results.folder(), plan.suite(), now);
-    // Besides the planned cases, replay the scenarios of earlier findings.
-    List<SuiteCase> cases = new ArrayList<>(plan.cases());
-    if (resumedFolder.isPresent()) {
-      cases.addAll(folder.read().replays());
-    } else if (findingsFolder.isNamedByUser()) {
-      cases.addAll(
-          new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
-              .create(pastFindings, request.shard()));
-    }
-    SuiteReport baseReport =
-        resumedFolder.isPresent()
-            ? folder.read().resumedWithBudget(Optional.ofNullable(budget))
-            : emptyReport(request, sources, now);
-    SuiteReport initialReport =
-        baseReport
-            .withProblems(
-                new OrphanedFindings(loaded.plan(), loaded.quarantine(), parser)
-                    .problems(pastFindings, findingsFolder))
-            .with(
-                cases.stream()
-                    .map(testCase -> CaseReport.notRun(testCase, "not started yet"))
-                    .toList(),
-                FindingSummary.of(sources.commit(), loaded.quarantine()));
-    CaseRunFactory runFactory =
-        new CaseRunFactory(
-            parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
-    runFactory.loadCoverage(pastFindings);
-    return folder.withLock(() -> {
-      List<AttemptJson.Line> attempts = folder.readAttempts();
-      new SuitePrinter(console).printHeader(initialReport, attempts.size(), resumedFolder, resume);
-      folder.writeInitial(initialReport);
-      boolean shouldShrink = findingsFolder.isNamedByUser();
-      SuiteConfig runnerConfig =
-          runnerConfig(loaded.suite(), initialReport, shouldShrink, pastFindings);
-      SuiteExecution execution =
-          prepareExecution(runnerConfig, runFactory, parser, folder, findingsFolder);
-      return folder.finish(
-          execution.run(initialReport, attempts, baselineReport),
-          reports,
-          results.folder(),
-          console);
-    });
-  }
-
-  private SuiteExecution prepareExecution(
-      SuiteConfig config,
-      CaseRunFactory runFactory,
-      CaseParser parser,
-      SuiteFolder folder,
-      FindingsFolder findingsFolder) {
-    SuitePrinter printer = new SuitePrinter(console);
-    RealTimeCapacity capacity = RealTimeCapacity.ofThisMachine(maxParallelRealTimeRuns());
-    SuiteRunner runner = new SuiteRunner(capacity, runFactory, folder, printer);
-    SuiteShrinker shrinker = new SuiteShrinker(config, parser, results.folder(), printer);
-    SuiteExecution execution =
-        new SuiteExecution(config, runner, shrinker, findingsFolder, folder.shrunkRuns());
-    InterruptHandlers.installForSeries(console, execution::interrupt, runner::abortAllRuns);
-    return execution;
+    var settings =
+        new SuiteExecution.Settings(
+            resume,
+            Optional.ofNullable(budget),
+            failFast,
+            baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline)),
+            reports,
+            folder ->
+                new CaseRunFactory(
+                    parser,
+                    secondOpinion,
+                    Optional.ofNullable(knossos),
+                    results.folder(),
+                    folder,
+                    engines));
+    FindingsFolder findingsFolder = findings.folder(results.folder(), request.suite());
+    return new SuiteExecution(loaded, request, parser, results.folder(), findingsFolder, console)
+        .run(runner(), settings);
   }
 
   private static SuiteReport readBaseline(Path folder) throws BadArguments {
@@ -356,35 +290,8 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private static SuiteReport emptyReport(
-      SuiteReport.Request request, TestedSources sources, Instant started) {
-    return new SuiteReport(
-        request,
-        started,
-        Duration.ZERO,
-        /* complete= */ false,
-        sources.addedTo(SuiteReportBuilder.softwareVersions()),
-        /* problems= */ List.of(),
-        /* cases= */ List.of(),
-        FindingSummary.NONE);
-  }
-
-  private SuiteConfig runnerConfig(
-      Suite suite, SuiteReport initialReport, boolean shouldShrink, FindingMemory pastFindings) {
-    return new SuiteConfig(
-        suite,
-        initialReport.cases().stream().map(CaseReport::testCase).toList(),
-        initialReport.request().budget(),
-        parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
-        failFast,
-        shouldShrink,
-        new FindingMatcher(pastFindings, initialReport));
-  }
-
-  private OptionalInt maxParallelRealTimeRuns() {
-    if (!engines.isEmpty()) {
-      return OptionalInt.of(engines.size());
-    }
-    return parallel == null ? OptionalInt.empty() : OptionalInt.of(parallel);
+  private TestRunner runner() {
+    OptionalInt chosen = parallel == null ? OptionalInt.empty() : OptionalInt.of(parallel);
+    return new TestRunner(chosen, engines.isEmpty() ? chosen : OptionalInt.of(engines.size()));
   }
 }

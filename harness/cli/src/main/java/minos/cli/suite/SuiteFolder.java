@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import minos.cli.BadArguments;
+import java.util.concurrent.Callable;
 import minos.cli.Console;
 import minos.cli.ci.CiReportFolder;
 import minos.cli.ci.CiReportOptions;
@@ -149,17 +149,12 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /** An action that runs with the folder locked, and returns an exit code. */
-  interface LockedAction {
-    int execute() throws BadArguments, FileAccessException;
-  }
-
   /**
    * Runs the action under the folder's lock, so that two processes cannot resume the same suite.
    *
    * @throws FileAccessException if another process holds the lock
    */
-  int withLock(LockedAction work) throws BadArguments, FileAccessException {
+  int withLock(Callable<Integer> work) throws Exception {
     Path file = path().resolve("lock");
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -167,7 +162,7 @@ record SuiteFolder(RunFolder folder) {
         throw new FileAccessException(
             path() + " is in use by another minos suite; wait for its end, or stop it");
       }
-      return work.execute();
+      return work.call();
     } catch (IOException e) {
       throw FileAccessException.writeError(file, e);
     }

@@ -20,9 +20,9 @@ import minos.results.FileAccessException;
 import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.Scenario;
+import minos.run.series.TestRunner;
 import minos.scenario.RunShrinker;
 import minos.secret.Masker;
-import minos.shrink.ShrinkDeadline;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteBudget;
@@ -30,8 +30,6 @@ import minos.suite.SuiteCase;
 import minos.suite.finding.Occurrence;
 import minos.suite.schedule.SuiteConfig;
 import minos.suite.triage.FindingMatcher;
-import minos.time.RealTime;
-import org.jspecify.annotations.Nullable;
 
 /** After the cases of a suite, shrinks one failed run for each finding that needs it. */
 final class SuiteShrinker {
@@ -39,8 +37,7 @@ final class SuiteShrinker {
   private final CaseParser parser;
   private final Path results;
   private final SuitePrinter printer;
-  private volatile @Nullable ShrinkDeadline currentDeadline;
-  private volatile boolean isStopped;
+  private final TestRunner runner;
 
   /** A finding in one attempt of a case, waiting to be shrunk. */
   private record Candidate(int caseIndex, CaseReport report, int attempt, Occurrence occurrence) {
@@ -49,12 +46,17 @@ final class SuiteShrinker {
     }
   }
 
-  SuiteShrinker(SuiteConfig config, CaseParser parser, Path results, SuitePrinter printer) {
+  SuiteShrinker(
+      SuiteConfig config,
+      CaseParser parser,
+      Path results,
+      SuitePrinter printer,
+      TestRunner runner) {
     this.config = config;
     this.parser = parser;
     this.results = results;
     this.printer = printer;
-    this.isStopped = config.failFast(); // --fail-fast leaves no time for shrinking
+    this.runner = runner;
   }
 
   /** Shrinks the findings, and returns the case reports with the resulting scenarios. */
@@ -68,7 +70,7 @@ final class SuiteShrinker {
           (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
       Candidate next = waiting.removeFirst();
       Duration timeLimit =
-          isStopped
+          runner.isStopped() || config.failFast() // which leaves no time for shrinking
               ? Duration.ZERO
               : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount);
       try {
@@ -88,12 +90,6 @@ final class SuiteShrinker {
 
   private boolean isExplained(Candidate candidate) {
     return !config.matcher().needsShrinking(candidate.occurrence());
-  }
-
-  /** Starts no further run, and keeps the results so far. Thread-safe. */
-  void stop() {
-    isStopped = true;
-    Optional.ofNullable(currentDeadline).ifPresent(ShrinkDeadline::expireNow);
   }
 
   /**
@@ -130,14 +126,17 @@ final class SuiteShrinker {
     }
     SuiteCase testCase = candidate.report().testCase();
     ResolvedRun run = parser.parse(testCase);
-    ShrinkDeadline runDeadline = new ShrinkDeadline(new RealTime(), time);
-    currentDeadline = runDeadline;
+
     RecordedRun recorded =
         RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Occurrence occurrence = candidate.occurrence();
     RunShrinker.Result result =
         new RunShrinker(
-                recorded, run.workload(), run.system(), runDeadline, RunShrinker.Listener.NONE)
+                recorded,
+                run.workload(),
+                run.system(),
+                runner.within(time),
+                RunShrinker.Listener.NONE)
             .shrink(
                 occurrence.symptom(), it -> occurrence.isOf(it, run.workload().name()), results);
     Occurrence shrunk =

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import minos.check.Validity;
 import minos.check.proof.MissingWrites;
 import minos.history.Op;
 import minos.history.Operation;
@@ -57,10 +58,17 @@ public final class RunReportWriter {
     return report;
   }
 
-  /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
-  public static RunReport writeStatistics(FinishedRun finished) throws FileAccessException {
+  /**
+   * Writes the reports of one of many runs. A valid simulated run keeps only its summary, since its
+   * seed reproduces the rest.
+   */
+  public static RunReport writeInSeries(FinishedRun finished) throws FileAccessException {
+    if (finished.outcome().validity() != Validity.VALID || !finished.info().test().isSimulated()) {
+      return write(finished);
+    }
     RunReport report = RunReport.of(finished);
     finished.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
+    finished.folder().deleteAllButSummary();
     return report;
   }
 

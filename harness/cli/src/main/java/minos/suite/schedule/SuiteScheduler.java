@@ -95,6 +95,8 @@ public final class SuiteScheduler {
   public List<CaseReport> allCases() {
     Map<Integer, CaseReport> all = new TreeMap<>(reports);
     pending.forEach(index -> all.put(index, reportUnfinished(index)));
+    // A signal may come between the decision to start a run and its start.
+    active.forEach(run -> all.putIfAbsent(run.index(), reportUnfinished(run.index())));
     return List.copyOf(all.values());
   }
 

@@ -106,7 +106,9 @@ class HuntCommandTest {
 
     assertEquals(0, result.code(), result.err());
     assertTrue(
-        result.out().contains("ODD was first caught by history: the answer to a write"),
+        result
+            .out()
+            .contains("ODD was first caught by history: A client received the answer to a write"),
         result.out());
   }
 

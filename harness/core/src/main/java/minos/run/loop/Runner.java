@@ -29,7 +29,7 @@ import minos.run.ballast.BallastLoad;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunSteps.Step;
 import minos.run.trust.ClusterRecoveryCheck;
-import minos.run.trust.RunObservations;
+import minos.run.trust.InnerFindings;
 import minos.time.Time;
 
 /**
@@ -66,7 +66,7 @@ public final class Runner {
   private Generator remainingLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Optional<RunResult> result = Optional.empty();
-  private long historyEndNanos;
+
   private Optional<String> settlingFailure = Optional.empty();
   private Optional<String> livenessFailure = Optional.empty();
   private volatile boolean stopRequested;
@@ -176,20 +176,15 @@ public final class Runner {
    *
    * @param runnable the test from which the plan was made
    */
-  public RunObservations run(RunnableTest runnable, FinalCheck check) {
+  public RunResult run(RunnableTest runnable, FinalCheck check) {
 
     ClientPlan clients = runnable.test().clients();
     var recovery =
         new ClusterRecoveryCheck(
             cluster, runnable.workload(), clients.workloadOptions(runnable.test().seed()));
     RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
-    return new RunObservations(
-        runResult,
-        historyEndNanos,
-        cluster.sighting(), // the first violation of the system's own invariants
-        settlingFailure,
-        livenessFailure,
-        clients.settings().availability());
+    return runResult.withInnerFindings(
+        InnerFindings.of(cluster.sighting(), settlingFailure, livenessFailure));
   }
 
   private RunResult perform(List<Step> allSteps) {
@@ -323,7 +318,6 @@ public final class Runner {
     ballast.ifPresent(BallastLoad::close);
     replicas.close();
     processes.close();
-    historyEndNanos = time.nanos();
   }
 
   private boolean wasStopped() {

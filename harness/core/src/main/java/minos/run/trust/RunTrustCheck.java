@@ -14,9 +14,11 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reason;
 import minos.cluster.ServerExit;
+import minos.cluster.UnexpectedReplyException;
 import minos.fault.FaultRecord;
 import minos.history.Operation;
 import minos.outcome.Doubt;
+import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.stack.ErrorReport;
@@ -43,6 +45,36 @@ public final class RunTrustCheck {
   private static final int READ_ONLY_SUCCESSES_MIN = 10;
 
   private RunTrustCheck() {}
+
+  /**
+   * The outcome of a run, without the check of its history.
+   *
+   * @param requiredAvailability the share of operations that must succeed
+   * @param checksNodes whether failures that clients may not notice make the run invalid: a
+   *     violated invariant, a liveness failure, or a node that exited by itself
+   */
+  public static Outcome outcome(
+      RunResult result, Optional<Double> requiredAvailability, boolean checksNodes) {
+    Outcome outcome = check(result);
+    if (requiredAvailability.isPresent()) {
+      outcome =
+          outcome.withCheckResult(
+              RunCheck.AVAILABILITY,
+              AvailabilityCheck.check(result.totalCounts(), requiredAvailability.get()));
+    }
+    return checksNodes
+        ? outcome
+            .mapFindings(RunCheck.NODES, Finding::asViolation)
+            .withFindings(result.innerFindings())
+        : outcome;
+  }
+
+  /** The outcome of a run that ended because a reply did not fit its request. */
+  public static Outcome outcome(UnexpectedReplyException reply) {
+    List<String> reasons = List.of("A client received " + reply.getMessage() + ".");
+    return Outcome.EMPTY.withFindings(
+        List.of(Finding.of(RunCheck.RUN, /* isViolation= */ true, reasons)));
+  }
 
   /** Derives an outcome from the result of a run alone, without its history or server logs. */
   public static Outcome check(RunResult result) {

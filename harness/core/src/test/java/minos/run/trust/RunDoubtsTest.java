@@ -252,14 +252,7 @@ class RunDoubtsTest {
   }
 
   private Outcome requiring(double share) {
-    return new RunObservations(
-            run.result(),
-            0,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(share))
-        .outcome(/* checksNodes= */ false);
+    return RunTrustCheck.outcome(run.result(), Optional.of(share), /* checksNodes= */ false);
   }
 
   @ParameterizedTest
@@ -269,17 +262,20 @@ class RunDoubtsTest {
     if (failure.equals("exit")) {
       run.exit("n1", 1, "");
     }
-    var observations =
-        new RunObservations(
-            run.result(),
-            0,
-            seen.filter("invariant"::equals).map(it -> new Sighting(it, "two leaders", 0)),
-            seen.filter("settling"::equals),
-            seen.filter("liveness"::equals),
-            Optional.empty());
+    RunResult result =
+        run.result()
+            .withInnerFindings(
+                InnerFindings.of(
+                    seen.filter("invariant"::equals).map(it -> new Sighting(it, "two leaders", 0)),
+                    seen.filter("settling"::equals),
+                    seen.filter("liveness"::equals)));
 
-    assertEquals(Validity.INVALID, observations.outcome(/* checksNodes= */ true).validity());
-    assertNotEquals(Validity.INVALID, observations.outcome(/* checksNodes= */ false).validity());
+    assertEquals(
+        Validity.INVALID,
+        RunTrustCheck.outcome(result, Optional.empty(), /* checksNodes= */ true).validity());
+    assertNotEquals(
+        Validity.INVALID,
+        RunTrustCheck.outcome(result, Optional.empty(), /* checksNodes= */ false).validity());
   }
 
   @Test

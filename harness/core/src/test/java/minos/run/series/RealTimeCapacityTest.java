@@ -1,4 +1,4 @@
-package minos.cli.suite;
+package minos.run.series;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

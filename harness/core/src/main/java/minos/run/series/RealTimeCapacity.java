@@ -1,4 +1,4 @@
-package minos.cli.suite;
+package minos.run.series;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
