@@ -1,17 +1,11 @@
 package minos.systems;
 
-import static minos.json.JsonTrees.JSON;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import minos.client.socket.SocketClient;
 import minos.cluster.Capability;
 import minos.cluster.Client;
@@ -21,9 +15,7 @@ import minos.cluster.Members;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.docker.ContainerCluster;
 import minos.docker.Containers;
-import minos.docker.NodeControl;
 import minos.host.cluster.HostServers;
-import minos.host.net.HostHttp;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
@@ -37,11 +29,10 @@ import minos.time.Time;
 /** The store adapter for real (not simulated) reference store servers. */
 final class RaftKvAdapter implements ContainerCluster.Service {
   static final int PORT = 7000;
-  static final int ADMIN_PORT = 7001;
 
   private final HostServers<?> servers;
   private final Map<String, InetSocketAddress> clientAddresses;
-  private final LeaderLookup leaderLookup;
+  private final RaftKvAdmin admin;
   private final Time time;
   private final Setup setup;
   private final RaftRules rules;
@@ -60,19 +51,17 @@ final class RaftKvAdapter implements ContainerCluster.Service {
       Setup setup) {
     this.servers = servers;
     this.clientAddresses = clientAddresses;
-    NodeHttp http = new NodeHttp(adminAddresses, servers, ADMIN_PORT);
-    this.leaderLookup = new LeaderLookup(http, LeaderLookup.StatusRequest.RAFT_KV);
+    this.admin = new RaftKvAdmin(servers, adminAddresses);
     this.time = time;
     this.setup = setup;
     this.rules =
         Flaws.planted(
             setup.deployment().flaws().stream().flatMap(id -> Flaws.byId(id).stream()).toList());
     if (needsFaultCommands(setup)) {
-      Function<String, NodeControl> control = node -> new HttpNodeControl(node, http);
       if (servers instanceof Containers containers) {
-        containers.control(control, /* hasFaketime= */ hasClockFaults(setup));
+        containers.control(admin::control, /* hasFaketime= */ hasClockFaults(setup));
       } else {
-        setup.nodes().forEach(node -> servers.node(node).enableFaults(control.apply(node)));
+        setup.nodes().forEach(node -> servers.node(node).enableFaults(admin.control(node)));
       }
     }
   }
@@ -119,7 +108,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
 
   @Override
   public List<String> primaries() {
-    return leaderLookup.claimedLeaders();
+    return admin.claimedLeaders();
   }
 
   /**
@@ -150,57 +139,6 @@ final class RaftKvAdapter implements ContainerCluster.Service {
 
   @Override
   public void close() {
-    leaderLookup.close();
-  }
-
-  /** Sends fault injection commands to a reference store node's admin endpoint. */
-  private record HttpNodeControl(String node, NodeHttp http) implements NodeControl {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-
-    private JsonNode post(String command) throws FaultNotInjected {
-      try {
-        HostHttp.Response answer = http.send(node, "POST", "/sabotage", command, REQUEST_TIMEOUT);
-        JsonNode json = JSON.readTree(answer.body());
-        if (answer.status() != 200 || json == null) {
-          throw new FaultNotInjected(
-              "%s rejected the fault command '%s': %s"
-                  .formatted(node, command, answer.body().strip()));
-        }
-        return json;
-      } catch (IOException e) {
-        throw new FaultNotInjected(
-            "%s gave no valid answer to the fault command '%s': %s".formatted(node, command, e), e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new FaultNotInjected("interrupted while sending '" + command + "' to " + node, e);
-      }
-    }
-
-    /** Makes the node execute a fault command, and returns the resulting state of its faults. */
-    @Override
-    public Report obey(String command) throws FaultNotInjected {
-      JsonNode json = post(command);
-      return new Report(
-          json.path("disk").asText(),
-          json.path("armed").asText(),
-          json.path("slowMillis").asLong(),
-          json.path("full").asBoolean(),
-          json.path("slowed").asLong(),
-          json.path("failed").asLong());
-    }
-
-    private static Clocks parseClocks(JsonNode json) {
-      return new Clocks(json.path("wallMillis").asLong(), json.path("monotonicNanos").asLong());
-    }
-
-    @Override
-    public Clocks clocks() throws FaultNotInjected {
-      return parseClocks(post("report"));
-    }
-
-    @Override
-    public Clocks clocksAfter(long millis) throws FaultNotInjected {
-      return parseClocks(post("wait " + millis));
-    }
+    admin.close();
   }
 }

@@ -10,9 +10,9 @@ import minos.docker.Images;
 import minos.docker.image.ImagePuller;
 import minos.docker.image.OneShotContainer;
 import minos.log.MinosLog;
-import minos.node.image.HostJavaRuntime;
-import minos.node.image.ImageBuildContext;
-import minos.node.image.ImageJavaRuntime;
+import minos.systems.image.HostJavaRuntime;
+import minos.systems.image.ImageBuildContext;
+import minos.systems.image.ImageJavaRuntime;
 
 /**
  * Builds the reference store's container image.

@@ -30,16 +30,16 @@ import minos.host.remote.ServerLaunch;
 import minos.kubernetes.PodSpec;
 import minos.kubernetes.Pods;
 import minos.local.FileArchives;
-import minos.node.image.HostJavaRuntime;
-import minos.node.image.ImageBuildContext;
 import minos.ssh.MachineInstallation;
 import minos.ssh.Machines;
+import minos.systems.image.HostJavaRuntime;
+import minos.systems.image.ImageBuildContext;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
 /** Starts real servers of the reference store: in containers, on machines, or in pods. */
 record RaftKvWorlds(Setup setup, Time time) {
-  private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdapter.ADMIN_PORT);
+  private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdmin.PORT);
   private static final String IMAGE_DATA_FOLDER = "/data";
 
   /** The server's event log. It is outside the data folder, since faults may hit that disk. */
@@ -91,7 +91,7 @@ record RaftKvWorlds(Setup setup, Time time) {
             new RaftKvAdapter(
                 containers,
                 containers.addresses(RaftKvAdapter.PORT),
-                containers.addresses(RaftKvAdapter.ADMIN_PORT),
+                containers.addresses(RaftKvAdmin.PORT),
                 time,
                 setup),
         time,
@@ -199,7 +199,7 @@ record RaftKvWorlds(Setup setup, Time time) {
     try {
       for (String node : setup.nodes()) {
         clientAddresses.put(node, servers.address(node, RaftKvAdapter.PORT));
-        adminAddresses.put(node, servers.address(node, RaftKvAdapter.ADMIN_PORT));
+        adminAddresses.put(node, servers.address(node, RaftKvAdmin.PORT));
       }
       servers.start(setup.nodes(), setup.progress());
     } catch (ClusterFailed e) {
@@ -269,7 +269,7 @@ record RaftKvWorlds(Setup setup, Time time) {
             "--data",
             dataFolder,
             "--admin",
-            "0.0.0.0:" + RaftKvAdapter.ADMIN_PORT,
+            "0.0.0.0:" + RaftKvAdmin.PORT,
             "--events",
             eventsFile,
             "--seed",

@@ -13,15 +13,20 @@ public final class ClassPaths {
 
   /** A class path of only the jars or folders that contain these classes. */
   public static String of(Class<?>... classes) throws IOException {
-    Set<String> locations = new LinkedHashSet<>();
+    return String.join(
+        File.pathSeparator, locations(classes).stream().map(Path::toString).toList());
+  }
+
+  /** The jars or folders that contain these classes. */
+  public static Set<Path> locations(Class<?>... classes) throws IOException {
+    Set<Path> locations = new LinkedHashSet<>();
     for (Class<?> type : classes) {
       try {
-        locations.add(
-            Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
+        locations.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
       } catch (URISyntaxException e) {
         throw new IOException("Minos' own classes cannot be found", e);
       }
     }
-    return String.join(File.pathSeparator, locations);
+    return locations;
   }
 }

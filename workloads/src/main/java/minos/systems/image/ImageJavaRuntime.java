@@ -1,7 +1,8 @@
-package minos.node.image;
+package minos.systems.image;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** A Java runtime for the node's container image, from this machine or from another image. */
 public interface ImageJavaRuntime {
@@ -12,6 +13,12 @@ public interface ImageJavaRuntime {
 
   /** The folder of the runtime in the image, relative to its root. */
   String INSTALL_PATH = "opt/java";
+
+  /** The arguments of jlink; avoids options that need external tools such as objcopy. */
+  static List<String> jlinkOptions(String output) {
+    return List.of(
+        "--add-modules", MODULES, "--no-header-files", "--no-man-pages", "--output", output);
+  }
 
   /** Describes the runtime for the user, for example {@code the JDK in /usr/lib/jvm/java-21}. */
   String name();
@@ -48,7 +55,7 @@ public interface ImageJavaRuntime {
 
     @Override
     public String adaptDockerfile(String dockerfile) {
-      String jlinkArgs = String.join(" ", Jlink.options("/runtime/" + INSTALL_PATH));
+      String jlinkArgs = String.join(" ", jlinkOptions("/runtime/" + INSTALL_PATH));
       String stage =
           "FROM %s AS jdk\nRUN \"$JAVA_HOME/bin/jlink\" %s\n\n".formatted(image, jlinkArgs);
       if (!dockerfile.contains(FROM_LINE) || !dockerfile.contains(COPY_LINE)) {

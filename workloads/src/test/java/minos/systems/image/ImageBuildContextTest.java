@@ -1,4 +1,4 @@
-package minos.node.image;
+package minos.systems.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package minos.node.image;
+package minos.systems.image;
 
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
@@ -7,6 +7,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minos.local.CommandResult;
+import minos.local.Folders;
+import minos.local.LocalProgram;
 
 /**
  * Copies this process's Java runtime into the node's container image, trimmed with jlink if
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
  *     old a version
  */
 public record HostJavaRuntime(Path home, boolean copiesLibraries) implements ImageJavaRuntime {
+  private static final Duration PROGRAM_TIMEOUT = Duration.ofMinutes(15);
   private static final Pattern GLIBC_VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
 
   /** Matches glibc's libraries, which must all have the same version. */
@@ -111,13 +116,11 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
   }
 
   private static List<Path> binaries(Path home) throws IOException {
-    try (Stream<Path> files = Files.walk(home.resolve("lib"))) {
-      return Stream.concat(
-              Stream.of(home.resolve("bin/java")),
-              files.filter(file -> file.toString().endsWith(".so")))
-          .filter(Files::isRegularFile)
-          .toList();
-    }
+    Stream<Path> libraries =
+        Folders.files(home.resolve("lib")).stream().filter(file -> file.toString().endsWith(".so"));
+    return Stream.concat(
+            Stream.of(home.resolve("bin/java")).filter(Files::isRegularFile), libraries)
+        .toList();
   }
 
   @Override
@@ -129,13 +132,37 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
   public void write(Path root) throws IOException {
     Path runtime = root.resolve(INSTALL_PATH);
     try {
-      Jlink.link(home, runtime);
+      link(runtime);
     } catch (IOException e) {
       copyWithoutJlink(runtime, e);
     }
     if (copiesLibraries) {
       copyLibraries(runtime, root);
     }
+  }
+
+  /**
+   * Creates a reduced runtime with this JDK's own jlink.
+   *
+   * @param output the target folder, which must not exist yet
+   * @throws IOException with the output of jlink
+   */
+  private void link(Path output) throws IOException {
+    Files.createDirectories(output.toAbsolutePath().getParent());
+    LocalProgram jlink = LocalProgram.of(home.resolve("bin/jlink").toString());
+    String printed = run(jlink.withArguments(ImageJavaRuntime.jlinkOptions(output.toString())));
+    if (!Files.isExecutable(output.resolve("bin/java"))) {
+      throw new IOException("jlink failed: " + printed);
+    }
+  }
+
+  /** Runs a program, and returns its output. */
+  private static String run(LocalProgram program) throws IOException {
+    CommandResult result = program.run(PROGRAM_TIMEOUT);
+    if (!result.succeeded()) {
+      throw new IOException(program.commandLine().getFirst() + " " + result.failureMessage());
+    }
+    return result.output();
   }
 
   /** Copies the runtime without jlink, which is missing or has failed. */
@@ -151,7 +178,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
               .formatted(name(), String.join(", ", missing), jlinkError.getMessage()),
           jlinkError);
     }
-    ImageBuildContext.deleteAll(runtime);
+    Folders.delete(runtime);
     try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : files.filter(this::isNeeded).toList()) {
         Path copy = runtime.resolve(home.relativize(file).toString());
@@ -173,18 +200,16 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
   private static void copyLibraries(Path runtime, Path root) throws IOException {
     Set<Path> libraries = new TreeSet<>();
     for (Path binary : binaries(runtime)) {
-      Matcher library = LDD_LIBRARY.matcher(Jlink.runProgram(List.of("ldd", binary.toString())));
+      Matcher library = LDD_LIBRARY.matcher(run(LocalProgram.of("ldd", binary.toString())));
       while (library.find()) {
         libraries.add(Path.of(library.group(1)));
       }
     }
     for (Path library : Set.copyOf(libraries)) {
       if (library.endsWith("libc.so.6")) {
-        try (Stream<Path> siblings = Files.list(library.getParent())) {
-          siblings
-              .filter(file -> GLIBC_LIBRARY.matcher(file.getFileName().toString()).matches())
-              .forEach(libraries::add);
-        }
+        Folders.children(library.getParent()).stream()
+            .filter(file -> GLIBC_LIBRARY.matcher(file.getFileName().toString()).matches())
+            .forEach(libraries::add);
       }
     }
     String architecture = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";

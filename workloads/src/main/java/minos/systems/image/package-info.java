@@ -1,8 +1,8 @@
 /**
  * The files of the container image, with a small Java runtime. Read {@link
- * minos.node.image.ImageBuildContext} first.
+ * minos.systems.image.ImageBuildContext} first.
  */
 @NullMarked
-package minos.node.image;
+package minos.systems.image;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,32 +1,29 @@
-package minos.node.image;
+package minos.systems.image;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.stream.Stream;
 import minos.disk.Disk;
+import minos.local.ClassPaths;
+import minos.local.Folders;
 import minos.node.NodeMain;
+import minos.text.BundledText;
+import minos.text.Sha256;
 
 /**
  * Creates the files that the node's container image is built from: Dockerfile, jar and Java
@@ -47,7 +44,7 @@ public final class ImageBuildContext {
    */
   public static void write(Path folder, ImageJavaRuntime runtime) throws IOException {
     Files.createDirectories(folder);
-    String dockerfile = new String(dockerfile(), StandardCharsets.UTF_8);
+    String dockerfile = BundledText.read(NodeMain.class, DOCKERFILE);
     Files.writeString(folder.resolve("Dockerfile"), runtime.adaptDockerfile(dockerfile));
     Optional<byte[]> jarBytes = embeddedJar();
     if (jarBytes.isPresent()) {
@@ -58,14 +55,14 @@ public final class ImageBuildContext {
       }
     }
     Path runtimeFolder = folder.resolve("runtime");
-    deleteAll(runtimeFolder);
+    Folders.delete(runtimeFolder);
     runtime.write(runtimeFolder);
   }
 
   /** Computes a hash of everything in the image (64 hexadecimal digits) without building it. */
   public static String fingerprint() throws IOException {
-    MessageDigest digest = sha256();
-    digest.update(dockerfile());
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(BundledText.read(NodeMain.class, DOCKERFILE).getBytes(StandardCharsets.UTF_8));
     digest.update(
         (ImageJavaRuntime.MODULES + System.getProperty("java.vm.version"))
             .getBytes(StandardCharsets.UTF_8));
@@ -74,23 +71,13 @@ public final class ImageBuildContext {
       digest.update(jarBytes.get());
     } else {
       for (Path codePath : codeLocations()) {
-        for (Path file : filesBelow(codePath)) {
+        for (Path file : Folders.files(codePath)) {
           digest.update(codePath.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
           digest.update(Files.readAllBytes(file));
         }
       }
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  private static byte[] dockerfile() throws IOException {
-    try (InputStream in = ImageBuildContext.class.getResourceAsStream(DOCKERFILE)) {
-      if (in == null) {
-        throw new IOException(
-            DOCKERFILE + " is missing in the node's classes; build them with Maven");
-      }
-      return in.readAllBytes();
-    }
   }
 
   /** Returns the copy of the server's jar that the single jar of Minos contains. */
@@ -102,15 +89,7 @@ public final class ImageBuildContext {
 
   /** The jars or folders with the classes that a server needs. */
   private static Set<Path> codeLocations() throws IOException {
-    Set<Path> locations = new LinkedHashSet<>();
-    for (Class<?> type : List.of(NodeMain.class, Disk.class, JsonFactory.class)) {
-      try {
-        locations.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
-      } catch (URISyntaxException e) {
-        throw new IOException("cannot find the node's own classes: " + e.getMessage(), e);
-      }
-    }
-    return locations;
+    return ClassPaths.locations(NodeMain.class, Disk.class, JsonFactory.class);
   }
 
   private static void writeJar(OutputStream out) throws IOException {
@@ -135,39 +114,13 @@ public final class ImageBuildContext {
   }
 
   private static void addFiles(Path root, JarOutputStream jar) throws IOException {
-    for (Path file : filesBelow(root)) {
+    for (Path file : Folders.files(root)) {
       String name = root.relativize(file).toString().replace('\\', '/');
       if (!name.equals("META-INF/MANIFEST.MF")) {
         jar.putNextEntry(new JarEntry(name));
         Files.copy(file, jar);
         jar.closeEntry();
       }
-    }
-  }
-
-  private static List<Path> filesBelow(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).sorted().toList();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-  }
-
-  static void deleteAll(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }
