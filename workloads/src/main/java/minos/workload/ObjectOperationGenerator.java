@@ -9,6 +9,7 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
+import minos.workload.ObjectWorkload.ReadsAfterWrites;
 
 /**
  * Generates random reads and changes on a few objects of one kind.

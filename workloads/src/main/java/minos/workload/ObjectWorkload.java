@@ -1,5 +1,7 @@
 package minos.workload;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -29,6 +31,14 @@ record ObjectWorkload(
     LongFunction<Invocation> readFactory,
     ChangeFactory changeFactory)
     implements Workload {
+  static final String PIPELINE_HELP =
+      "number of clients that share a connection, without waiting for the responses to each"
+          + " other's requests; for raft-kv, Redis and client programs (default: each has its own)";
+
+  static final String SURGE_HELP =
+      "rate multiplier while a fault starts or ends; all clients then use the"
+          + " same object (default: 1, a steady load)";
+
   /** Draws the changes of objects: the operations other than reads. */
   interface ChangeFactory {
     /**
@@ -60,9 +70,9 @@ record ObjectWorkload(
                 "average number of reads after which a client switches to a random node; at the"
                     + " end, each object is read at every node (default: never)",
                 WorkloadSettings.PIPELINE,
-                SharedSettings.PIPELINE_HELP,
+                PIPELINE_HELP,
                 WorkloadSettings.SURGE,
-                SharedSettings.SURGE_HELP));
+                SURGE_HELP));
     if (!objectsGrow()) {
       settings.put(
           WorkloadSettings.CHANGES_PER_KEY,
@@ -96,5 +106,49 @@ record ObjectWorkload(
   @Override
   public boolean writesUniqueValues() {
     return !(model instanceof Counter);
+  }
+
+  /**
+   * Follows each successful write with reads by other clients, to expose stale reads on lagging
+   * servers.
+   *
+   * @param readsPerWrite number of reads after each write
+   * @param operations the underlying generator
+   */
+  record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator operations)
+      implements Generator {
+    /** The name of the setting for the number of reads. */
+    static final String SETTING = "reads-after-write";
+
+    @Override
+    public Next next(Context context) {
+      return switch (operations.next(context)) {
+        case Next.Invoke(Invocation invocation, Generator rest) ->
+            new Next.Invoke(invocation, new ReadsAfterWrites(workload, readsPerWrite, rest));
+        case Next.Wait(long until, Generator rest) ->
+            new Next.Wait(until, new ReadsAfterWrites(workload, readsPerWrite, rest));
+        case Next.Done done -> done;
+      };
+    }
+
+    @Override
+    public List<Invocation> after(Invocation succeeded) {
+      if (!(succeeded.key() instanceof Long key)) {
+        return List.of();
+      }
+      Invocation read = workload.readFactory().apply(key);
+      boolean wasRead = succeeded.f().equals(read.f());
+      return wasRead ? List.of() : Collections.nCopies(readsPerWrite, read);
+    }
+
+    @Override
+    public Generator last() {
+      return operations.last();
+    }
+
+    @Override
+    public Generator surge(int factor) {
+      return new ReadsAfterWrites(workload, readsPerWrite, operations.surge(factor));
+    }
   }
 }

@@ -56,9 +56,9 @@ public final class QueueWorkload {
           .withSettings(
               Map.of(
                   WorkloadSettings.PIPELINE,
-                  SharedSettings.PIPELINE_HELP,
+                  ObjectWorkload.PIPELINE_HELP,
                   WorkloadSettings.SURGE,
-                  SharedSettings.SURGE_HELP));
+                  ObjectWorkload.SURGE_HELP));
 
   private QueueWorkload() {}
 

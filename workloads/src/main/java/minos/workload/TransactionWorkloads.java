@@ -51,7 +51,7 @@ public final class TransactionWorkloads {
                 TransactionGenerator.WRITES_SETTING,
                 TransactionGenerator.WRITES_HELP,
                 WorkloadSettings.PIPELINE,
-                SharedSettings.PIPELINE_HELP));
+                ObjectWorkload.PIPELINE_HELP));
   }
 
   private static Checker checker(Workload.Options options) {

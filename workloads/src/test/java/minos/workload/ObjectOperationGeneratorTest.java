@@ -14,6 +14,7 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
+import minos.workload.ObjectWorkload.ReadsAfterWrites;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -3,6 +3,7 @@ package minos.generate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.generate.Generator.Context;
@@ -351,6 +352,35 @@ public final class Generators {
     private long nextDue(long due, Context context) {
       long gap = seed.between(0, 2 * meanNanos) / factor;
       return Math.max(due, context.nanos() - CATCH_UP_NANOS) + gap;
+    }
+  }
+
+  /**
+   * Changes when another generator's operations start or end, and keeps its final reads, follow-ups
+   * and surges.
+   *
+   * @param step computes {@link #next} from the other generator
+   */
+  private record DecoratedGenerator(Generator inner, BiFunction<Generator, Context, Next> step)
+      implements Generator {
+    @Override
+    public Next next(Context context) {
+      return step.apply(inner, context);
+    }
+
+    @Override
+    public Generator last() {
+      return inner.last();
+    }
+
+    @Override
+    public List<Invocation> after(Invocation succeeded) {
+      return inner.after(succeeded);
+    }
+
+    @Override
+    public Generator surge(int factor) {
+      return new DecoratedGenerator(inner.surge(factor), step);
     }
   }
 }

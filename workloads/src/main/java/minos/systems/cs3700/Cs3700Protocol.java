@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Client;
+import minos.history.Op;
 import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol of the course CS3700 (Northeastern University): each message is a datagram with a
@@ -141,12 +144,7 @@ final class Cs3700Protocol implements MessageProtocol {
     String name = "client-" + process;
     String id = "%04X".formatted(FIRST_CLIENT_ID + process % CLIENT_ID_COUNT);
     namesById.put(id, name);
-    return new Cs3700Client(name, id, process, this, network);
-  }
-
-  /** Creates a new id for a message of a client. */
-  String newMessageId() {
-    return "M" + nextMessageId++;
+    return new Cs3700Client(name, id, process, network);
   }
 
   ObjectNode message(String source, String target, String type) {
@@ -194,6 +192,121 @@ final class Cs3700Protocol implements MessageProtocol {
   private Map<String, String> reportedLeaders() {
     synchronized (reportedLeaderByNode) {
       return new LinkedHashMap<>(reportedLeaderByNode);
+    }
+  }
+
+  /**
+   * A client of CS3700 replicas; it sends each request to the last known leader.
+   *
+   * <p>Like the course's own clients, it avoids replicas that have exited. A redirected {@code get}
+   * is retried. A redirected or failed {@code put} has an unknown outcome, since a deposed leader
+   * may redirect a request that other replicas commit later. Counting such a put as failed would
+   * cause false alarms for correct replicas.
+   */
+  private final class Cs3700Client implements Client {
+    /** The maximum number of redirects that a read follows; reached only during an election. */
+    private static final int REDIRECTS_MAX = 3;
+
+    private final String name; // in Minos's message network
+    private final String id; // in the messages of the course's protocol
+    private final int process;
+    private final MessageNetwork network;
+    private @Nullable RequestInFlight pending;
+
+    /** The id of the leader according to the last response. */
+    private String lastLeaderId = NO_LEADER;
+
+    private record RequestInFlight(
+        String messageId, Op op, String node, int redirects, Consumer<Completion> done) {
+      boolean isRead() {
+        return op.f().equals("read");
+      }
+    }
+
+    Cs3700Client(String name, String id, int process, MessageNetwork network) {
+      this.name = name;
+      this.id = id;
+      this.process = process;
+      this.network = network;
+      network.register(name, this::receive);
+    }
+
+    @Override
+    public void invoke(Op invocation, Consumer<Completion> done) {
+      send(
+          invocation,
+          chooseReplica(process, lastLeaderId, network::hasReceiver),
+          /* redirects= */ 0,
+          done);
+    }
+
+    private void send(Op op, String node, int redirects, Consumer<Completion> done) {
+      RequestInFlight request =
+          new RequestInFlight("M" + nextMessageId++, op, node, redirects, done);
+      pending = request;
+      ObjectNode message =
+          message(id, id(node), request.isRead() ? "get" : "put")
+              .put("MID", request.messageId)
+              .put("key", String.valueOf(op.key()));
+      if (!request.isRead()) {
+        message.put("value", String.valueOf(op.value()));
+      }
+      network.send(name, node, message);
+    }
+
+    private void receive(ObjectNode message) {
+      RequestInFlight request = pending;
+      if (request == null || !request.messageId.equals(message.path("MID").asText())) {
+        return; // a late answer, or a duplicate
+      }
+      pending = null;
+      lastLeaderId = message.path("leader").asText();
+      Optional<String> leader = replicaWithId(lastLeaderId);
+      String type = message.path("type").asText();
+      switch (type) {
+        case "ok" -> {
+          Object value =
+              request.isRead() ? parseValue(message.path("value").asText()) : request.op.value();
+          request.done.accept(new Completion(Op.Type.OK, value, Map.of("node", request.node)));
+        }
+        case "redirect" -> {
+          // Followers redirect to a killed leader until the next election; a request to it would
+          // hang.
+          boolean isLeaderRunning = leader.isPresent() && network.hasReceiver(leader.get());
+          if (request.isRead() && isLeaderRunning && request.redirects < REDIRECTS_MAX) {
+            send(request.op, leader.get(), request.redirects + 1, request.done);
+          } else {
+            completeWithError(request, "redirected to " + leader.orElse("no replica"));
+          }
+        }
+        case "fail" -> completeWithError(request, "the replica answered fail");
+        default -> completeWithError(request, "unexpected answer of type '" + type + "'");
+      }
+    }
+
+    /** Parses a number if possible; otherwise returns the string, or null for the empty string. */
+    private static @Nullable Object parseValue(String text) {
+      if (text.isEmpty()) {
+        return null;
+      }
+      try {
+        return Long.valueOf(text);
+      } catch (NumberFormatException e) {
+        return text;
+      }
+    }
+
+    private void completeWithError(RequestInFlight request, String why) {
+      request.done.accept(
+          new Completion(
+              request.isRead() ? Op.Type.FAIL : Op.Type.INFO,
+              request.op.value(),
+              Map.of("error", why, "node", request.node)));
+    }
+
+    @Override
+    public void close() {
+      network.unregister(name);
     }
   }
 }

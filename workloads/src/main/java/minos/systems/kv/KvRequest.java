@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import minos.client.ClientCall;
 import minos.cluster.UnexpectedReplyException;
+import minos.history.Op;
 import minos.kv.Command.Change;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
@@ -71,5 +72,16 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
       }
       throw new UnexpectedReplyException("a reply that does not fit its request: " + reply);
     };
+  }
+
+  /**
+   * Creates the exception for an unsupported operation.
+   *
+   * @param objectKind the kind of object, in the plural
+   * @param supported the operations that this kind supports
+   */
+  static IllegalArgumentException unknownOperation(Op op, String objectKind, String supported) {
+    return new IllegalArgumentException(
+        "raft-kv %s support %s, not %s".formatted(objectKind, supported, op.f()));
   }
 }

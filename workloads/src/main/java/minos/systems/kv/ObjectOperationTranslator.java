@@ -1,7 +1,10 @@
 package minos.systems.kv;
 
+import static minos.cluster.OperationArguments.requireLong;
+import static minos.cluster.OperationArguments.stringValue;
 import static minos.systems.kv.KvRequest.change;
 import static minos.systems.kv.KvRequest.query;
+import static minos.systems.kv.KvRequest.unknownOperation;
 
 import java.util.List;
 import java.util.function.Function;
@@ -16,7 +19,6 @@ import minos.kv.StoredList;
 import minos.kv.StoredLock;
 import minos.kv.StoredQueue;
 import minos.kv.StoredSet;
-import minos.systems.OpArguments;
 import minos.systems.kv.KvRequest.Answer;
 import minos.systems.kv.KvRequest.Answer.Fail;
 import minos.systems.kv.KvRequest.Answer.FollowUp;
@@ -33,22 +35,22 @@ record ObjectOperationTranslator(Op op, String name) {
   private static final String OWNER_FIELD = "owner";
 
   ObjectOperationTranslator(Op op) {
-    this(op, OpArguments.key(op));
+    this(op, OperationArguments.key(op));
   }
 
   KvRequest registerRequest() {
     return switch (op.f()) {
       case "read", "get" -> query(new StateQuery.Get(name), Reply.Value.class, this::parseValue);
-      case "write", "put" -> write(new Change.Put(name, OpArguments.text(op)), Reply.Done.class);
+      case "write", "put" -> write(new Change.Put(name, stringValue(op)), Reply.Done.class);
       case "delete" -> write(new Change.Delete(name), Reply.Done.class);
       case "cas" -> compareAndSet(OperationArguments.requirePair(op));
-      default -> throw OpArguments.unknown(op, "registers", "read, write, cas, delete, get, put");
+      default -> throw unknownOperation(op, "registers", "read, write, cas, delete, get, put");
     };
   }
 
   private KvRequest compareAndSet(List<?> pair) {
-    String expected = Long.toString(OpArguments.number(op, pair.getFirst()));
-    String next = Long.toString(OpArguments.number(op, pair.getLast()));
+    String expected = Long.toString(requireLong(op, pair.getFirst()));
+    String next = Long.toString(requireLong(op, pair.getLast()));
     return change(
         new Change.CompareAndSet(name, expected, next),
         Reply.Swapped.class,
@@ -58,43 +60,39 @@ record ObjectOperationTranslator(Op op, String name) {
   KvRequest counterRequest() {
     return switch (op.f()) {
       case "add" ->
-          write(
-              new StoredCounter.Add(name, OpArguments.number(op, op.value())), Reply.Amount.class);
+          write(new StoredCounter.Add(name, requireLong(op, op.value())), Reply.Amount.class);
       case "read" ->
           query(new StoredCounter.Read(name), Reply.Amount.class, it -> new Ok(it.amount()));
-      default -> throw OpArguments.unknown(op, "counters", "add, read");
+      default -> throw unknownOperation(op, "counters", "add, read");
     };
   }
 
   /** {@code contains} returns a boolean; {@code read} returns all elements. */
   KvRequest setRequest() {
     return switch (op.f()) {
-      case "add" -> write(new StoredSet.Add(name, OpArguments.text(op)), Reply.Changed.class);
-      case "remove" -> write(new StoredSet.Remove(name, OpArguments.text(op)), Reply.Changed.class);
+      case "add" -> write(new StoredSet.Add(name, stringValue(op)), Reply.Changed.class);
+      case "remove" -> write(new StoredSet.Remove(name, stringValue(op)), Reply.Changed.class);
       case "contains" ->
           query(
-              new StoredSet.Contains(name, OpArguments.text(op)),
+              new StoredSet.Contains(name, stringValue(op)),
               Reply.Found.class,
               it -> new Ok(it.found()));
       case "read" ->
           query(
               new StoredSet.Read(name),
               Reply.Values.class,
-              it -> new Ok(OpArguments.numbers(it.values()).stream().sorted().toList()));
-      default -> throw OpArguments.unknown(op, "sets", "add, remove, contains, read");
+              it -> new Ok(numbers(it.values()).stream().sorted().toList()));
+      default -> throw unknownOperation(op, "sets", "add, remove, contains, read");
     };
   }
 
   /** {@code read} returns all elements. */
   KvRequest listRequest() {
     return switch (op.f()) {
-      case "append" -> write(new StoredList.Append(name, OpArguments.text(op)), Reply.Amount.class);
+      case "append" -> write(new StoredList.Append(name, stringValue(op)), Reply.Amount.class);
       case "read" ->
-          query(
-              new StoredList.Read(name),
-              Reply.Values.class,
-              it -> new Ok(OpArguments.numbers(it.values())));
-      default -> throw OpArguments.unknown(op, "lists", "append, read");
+          query(new StoredList.Read(name), Reply.Values.class, it -> new Ok(numbers(it.values())));
+      default -> throw unknownOperation(op, "lists", "append, read");
     };
   }
 
@@ -119,7 +117,7 @@ record ObjectOperationTranslator(Op op, String name) {
               new StoredLock.Read(name),
               Reply.Holder.class,
               it -> new Ok(it.owner().isPresent() ? it.token() : null));
-      default -> throw OpArguments.unknown(op, "locks", "acquire, release, read");
+      default -> throw unknownOperation(op, "locks", "acquire, release, read");
     };
   }
 
@@ -127,7 +125,7 @@ record ObjectOperationTranslator(Op op, String name) {
   KvRequest queueRequest() {
     return switch (op.f()) {
       case "enqueue" -> {
-        String element = OpArguments.text(op);
+        String element = stringValue(op);
         yield withQueueId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
       }
       case "dequeue" ->
@@ -137,7 +135,7 @@ record ObjectOperationTranslator(Op op, String name) {
       case "size" ->
           withQueueId(
               id -> query(new StoredQueue.Size(id), Reply.Amount.class, it -> new Ok(it.amount())));
-      default -> throw OpArguments.unknown(op, "queues", "enqueue, dequeue, peek, size");
+      default -> throw unknownOperation(op, "queues", "enqueue, dequeue, peek, size");
     };
   }
 
@@ -159,5 +157,9 @@ record ObjectOperationTranslator(Op op, String name) {
 
   private Answer parseValue(Reply.Value reply) {
     return new Ok(reply.value().map(Long::valueOf).orElse(null));
+  }
+
+  private static List<Long> numbers(List<String> texts) {
+    return texts.stream().map(Long::valueOf).toList();
   }
 }

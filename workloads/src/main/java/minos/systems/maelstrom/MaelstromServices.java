@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 
 /**
@@ -78,5 +79,17 @@ final class MaelstromServices {
     }
     return answer.map(
         body -> protocol.message(name, client, body.set("in_reply_to", request.path("msg_id"))));
+  }
+
+  /** Maelstrom's {@code lin-tso} service, which returns strictly increasing timestamps. */
+  static final class TimestampService implements MaelstromServices.Service {
+    private long next;
+
+    @Override
+    public Optional<ObjectNode> answer(String client, JsonNode request) {
+      return request.path("type").asText().equals("ts")
+          ? Optional.of(JsonTrees.newObject().put("type", "ts_ok").put("ts", next++))
+          : Optional.empty();
+    }
   }
 }

@@ -128,11 +128,6 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   }
 
   @Override
-  public Optional<String> unrest(List<SimulatedKvServer> programs) {
-    return ConvergenceCheck.whyNotConverged(programs);
-  }
-
-  @Override
   public Map<String, String> description() {
     return new TreeMap<>(Map.of("rules", rulesText, "call limit", CALL_TIMEOUT.toString()));
   }
@@ -142,60 +137,54 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
     return Optional.of(SimulatedKvServer::encode);
   }
 
+  /** Why the servers have not reached the same state yet: leader, membership, logs, or data. */
+  @Override
+  public Optional<String> unrest(List<SimulatedKvServer> servers) {
+    List<SimulatedKvServer> leaders =
+        servers.stream().filter(server -> server.status().role() == Role.LEADER).toList();
+    if (leaders.size() != 1) {
+      return Optional.of(leaders.size() + " of " + servers.size() + " nodes are leaders");
+    }
+    SimulatedKvServer leader = leaders.getFirst();
+    Membership membership = leader.status().membership();
+    if (membership.isJoint()) {
+      return Optional.of("a membership change is not complete");
+    }
+    List<SimulatedKvServer> memberServers =
+        servers.stream()
+            .filter(server -> membership.members().containsKey(server.status().self()))
+            .toList();
+    return memberServers.stream()
+        .flatMap(server -> describeLag(server.status(), leader.status()).stream())
+        .findFirst()
+        .or(() -> findDivergence(memberServers, leader));
+  }
+
+  private static Optional<String> describeLag(RaftCore.Status follower, RaftCore.Status leader) {
+    boolean hasCaughtUp =
+        follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex();
+    return hasCaughtUp
+        ? Optional.empty()
+        : Optional.of(
+            "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"
+                .formatted(
+                    follower.self(),
+                    follower.commitIndex(),
+                    follower.term(),
+                    leader.log().lastIndex(),
+                    leader.term()));
+  }
+
   /**
-   * Checks that all servers reach the same state after all faults were healed and clients are idle.
+   * Finds a server whose state differs from the leader's; this check comes last, since it reads the
+   * whole state.
    */
-  private static final class ConvergenceCheck {
-    private ConvergenceCheck() {}
-
-    /** Why the servers have not reached the same state yet: leader, membership, logs, or data. */
-    static Optional<String> whyNotConverged(List<SimulatedKvServer> servers) {
-      List<SimulatedKvServer> leaders =
-          servers.stream().filter(server -> server.status().role() == Role.LEADER).toList();
-      if (leaders.size() != 1) {
-        return Optional.of(leaders.size() + " of " + servers.size() + " nodes are leaders");
-      }
-      SimulatedKvServer leader = leaders.getFirst();
-      Membership membership = leader.status().membership();
-      if (membership.isJoint()) {
-        return Optional.of("a membership change is not complete");
-      }
-      List<SimulatedKvServer> memberServers =
-          servers.stream()
-              .filter(server -> membership.members().containsKey(server.status().self()))
-              .toList();
-      return memberServers.stream()
-          .flatMap(server -> describeLag(server.status(), leader.status()).stream())
-          .findFirst()
-          .or(() -> findDivergence(memberServers, leader));
-    }
-
-    private static Optional<String> describeLag(RaftCore.Status follower, RaftCore.Status leader) {
-      boolean hasCaughtUp =
-          follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex();
-      return hasCaughtUp
-          ? Optional.empty()
-          : Optional.of(
-              "%s has commit index %d in term %d, but the leader's log ends at index %d in term %d"
-                  .formatted(
-                      follower.self(),
-                      follower.commitIndex(),
-                      follower.term(),
-                      leader.log().lastIndex(),
-                      leader.term()));
-    }
-
-    /**
-     * Finds a server whose state differs from the leader's; this check comes last, since it reads
-     * the whole state.
-     */
-    private static Optional<String> findDivergence(
-        List<SimulatedKvServer> servers, SimulatedKvServer leader) {
-      long digest = leader.stateDigest();
-      return servers.stream()
-          .filter(server -> server.stateDigest() != digest)
-          .findFirst()
-          .map(server -> server.status().self() + " and its leader have different state machines");
-    }
+  private static Optional<String> findDivergence(
+      List<SimulatedKvServer> servers, SimulatedKvServer leader) {
+    long digest = leader.stateDigest();
+    return servers.stream()
+        .filter(server -> server.stateDigest() != digest)
+        .findFirst()
+        .map(server -> server.status().self() + " and its leader have different state machines");
   }
 }

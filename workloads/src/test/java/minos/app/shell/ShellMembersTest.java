@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import minos.app.shell.Prompt.ShellCompleter;
 import minos.app.shell.cluster.EmbeddedCluster;
 import minos.app.shell.verb.ShellSession;
 import minos.cli.ExitCode;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import minos.systems.maelstrom.MaelstromServices.TimestampService;
 import minos.workload.maelstrom.BroadcastTopology;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
