@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import minos.invariant.LivenessChecker.LastContact;
 import minos.raft.EntryId;
 import minos.raft.Event;
 import minos.raft.Membership;

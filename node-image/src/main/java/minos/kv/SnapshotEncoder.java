@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.bytes.Encoder;
+import minos.kv.ClientSessions.ClientSession;
 import minos.raft.RaftRules;
 import org.jspecify.annotations.Nullable;
 

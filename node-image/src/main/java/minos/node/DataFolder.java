@@ -2,18 +2,22 @@ package minos.node;
 
 import static java.util.stream.Collectors.joining;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import minos.disk.Disk;
+import minos.disk.ForwardingDisk;
 import minos.disk.VolatileDisk;
 import minos.kv.StateMachine;
+import minos.node.KvServer.OpenedResources;
+import minos.node.admin.ServerCounters;
 import minos.node.config.ServerOptions;
 import minos.node.disk.FolderDisk;
-import minos.node.disk.MeasuredDisk;
 import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.storage.DataFormatCheck;
 import minos.node.storage.DurableLog;
@@ -63,10 +67,7 @@ record DataFolder(
           case VOLATILE -> new VolatileDisk(folder);
           case TORN -> VolatileDisk.withTornWrites(folder, new SplittableRandom(System.nanoTime()));
         };
-    return new MeasuredDisk(
-        diskWrapper.apply(disk),
-        recorder.counters().writeLatency::record,
-        recorder.counters().fsyncLatency::record);
+    return new MeasuredDisk(diskWrapper.apply(disk), recorder.counters());
   }
 
   private ServerStorage openStorage(Disk disk, RaftRules rules) throws IOException {
@@ -104,5 +105,35 @@ record DataFolder(
     return e instanceof FileSystemException
         ? e.getClass().getSimpleName() + " " + e.getMessage()
         : String.valueOf(e.getMessage());
+  }
+
+  /** A disk that measures how long its writes and fsyncs take. */
+  private static final class MeasuredDisk extends ForwardingDisk {
+    private final ServerCounters counters;
+
+    MeasuredDisk(Disk disk, ServerCounters counters) {
+      super(disk);
+      this.counters = counters;
+    }
+
+    @Override
+    protected File wrap(String name, File file) {
+      return new ForwardingFile(file) {
+
+        @Override
+        public void write(long position, ByteBuffer bytes) throws IOException {
+          long start = System.nanoTime();
+          super.write(position, bytes);
+          counters.writeLatency.record(System.nanoTime() - start);
+        }
+
+        @Override
+        public void fsync() throws IOException {
+          long start = System.nanoTime();
+          super.fsync();
+          counters.fsyncLatency.record(System.nanoTime() - start);
+        }
+      };
+    }
   }
 }

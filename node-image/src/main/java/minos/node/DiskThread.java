@@ -3,9 +3,13 @@ package minos.node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import minos.node.replica.QueuedSnapshotOperations.Step;
@@ -50,9 +54,7 @@ final class DiskThread {
     this.log = log;
     this.onPersisted = onPersisted;
     this.onFailure = onFailure;
-    this.preallocator =
-        new SegmentPreallocator(
-            name + "-spare", log, () -> queue.add(this::refreshSpace), onFailure);
+    this.preallocator = new SegmentPreallocator(name + "-spare");
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -152,5 +154,71 @@ final class DiskThread {
       bytes += OVERHEAD_BYTES + entry.payload().size();
     }
     return bytes;
+  }
+
+  /**
+   * Preallocates the next log segment in the background, off the disk thread. Retries twice a
+   * second while the disk is full.
+   */
+  private final class SegmentPreallocator {
+    private static final long RETRY_MILLIS = 500;
+
+    /** Pause between allocation steps, so that fsyncs of the log are not delayed. */
+    private static final long PAUSE_NANOS = 2_000_000;
+
+    /** Starts with one permit, so that the thread checks at once whether a segment is needed. */
+    private final Semaphore wakeUps = new Semaphore(1);
+
+    private final Thread thread;
+    private volatile boolean stopping;
+
+    SegmentPreallocator(String name) {
+      this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
+    }
+
+    void start() {
+      thread.start();
+    }
+
+    /** Wakes the thread up to check whether a segment is needed. */
+    void wake() {
+      wakeUps.release();
+    }
+
+    void close() throws InterruptedException {
+      stopping = true;
+      wake();
+      thread.join();
+    }
+
+    private void run() {
+      boolean hasSpace = true;
+      try {
+        while (!stopping) {
+          if (hasSpace) {
+            wakeUps.acquire();
+          } else {
+            // Retry after a wake-up or after the timeout, whichever comes first.
+            boolean ignored = wakeUps.tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+          }
+          wakeUps.drainPermits();
+          Optional<String> allocationError =
+              stopping ? Optional.empty() : log.preallocate(this::pause);
+          boolean hadSpace = hasSpace;
+          hasSpace = allocationError.isEmpty();
+          if (hasSpace != hadSpace) {
+            queue.add(DiskThread.this::refreshSpace);
+          }
+        }
+      } catch (IOException | InterruptedException | RuntimeException | Error e) {
+        onFailure.accept(e);
+      }
+    }
+
+    private void pause() {
+      if (!stopping) {
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
+    }
   }
 }

@@ -10,7 +10,7 @@ import minos.disk.Disk;
 import minos.disk.DiskCrashPoint;
 import minos.disk.SabotagedDisk;
 import minos.node.json.JsonFormatter;
-import minos.node.storage.StorageFileRoles;
+import minos.node.storage.ServerStorage;
 
 /** Executes fault-injection commands for tests. Enabled by {@code --sabotage obeyed}. */
 final class SabotageCommands {
@@ -31,7 +31,7 @@ final class SabotageCommands {
         new SabotagedDisk(
             delegate,
             kind,
-            StorageFileRoles::of,
+            ServerStorage::roleOf,
             point -> halt(point, log),
             SabotageCommands::sleep);
   }

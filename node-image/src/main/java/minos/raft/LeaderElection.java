@@ -1,9 +1,10 @@
 package minos.raft;
 
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
-import minos.raft.CampaignVotes.Phase;
 
 /**
  * Leader election: randomized timeouts (Raft paper, §5.2), the election restriction (§5.4.1),
@@ -12,6 +13,15 @@ import minos.raft.CampaignVotes.Phase;
 final class LeaderElection {
   /** The write number for a message that waits for no disk write. */
   private static final long NO_WRITE = 0;
+
+  /**
+   * The phase of a campaign: Pre-Vote asks whether an election could be won (dissertation §9.6);
+   * the election asks for votes.
+   */
+  private enum Phase {
+    PRE_VOTE,
+    ELECTION
+  }
 
   private final ServerState server;
   private final RaftRules rules;
@@ -283,6 +293,47 @@ final class LeaderElection {
         && server.role() == Role.CANDIDATE
         && rules.isVoteInTerm(reply.term(), server.term())) {
       campaignIn(Phase.ELECTION).ifPresent(election -> election.add(voter, incarnation));
+    }
+  }
+
+  /**
+   * The votes received in one Pre-Vote or election.
+   *
+   * @param term the server's current term: the old term in a Pre-Vote, the new term in an election
+   * @param votes how often each voter's vote was counted; more than once only with a planted bug
+   * @param incarnations each voter's incarnation (disk id)
+   */
+  private record CampaignVotes(
+      Phase phase,
+      long term,
+      RaftRules rules,
+      SortedMap<NodeId, Integer> votes,
+      SortedMap<NodeId, Long> incarnations) {
+
+    CampaignVotes(Phase phase, long term, RaftRules rules) {
+      this(phase, term, rules, new TreeMap<>(), new TreeMap<>());
+    }
+
+    boolean isFor(Phase expectedPhase, long expectedTerm) {
+      return phase == expectedPhase && term == expectedTerm;
+    }
+
+    /**
+     * Records a vote.
+     *
+     * @param incarnation the incarnation that the voter sent with its reply
+     */
+    void add(NodeId voter, long incarnation) {
+      incarnations.put(voter, incarnation);
+      boolean countedBefore = votes.containsKey(voter);
+      if (rules.countsVote(countedBefore)) {
+        votes.merge(voter, 1, Integer::sum);
+      }
+    }
+
+    /** The number of votes counted for a voter; at most 1 under correct rules. */
+    int votesOf(NodeId voter) {
+      return votes.getOrDefault(voter, 0);
     }
   }
 }

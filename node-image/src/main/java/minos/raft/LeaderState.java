@@ -1,9 +1,15 @@
 package minos.raft;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import minos.raft.Reconfiguration.PendingMembershipChange;
+import minos.raft.SnapshotTransfer.OutgoingSnapshot;
 
 /**
  * The state that only a leader has (Raft paper, figure 2: volatile state on leaders); discarded on
@@ -94,5 +100,41 @@ final class LeaderState {
 
   void endChange() {
     pendingChange = Optional.empty();
+  }
+
+  /**
+   * The commands that a leader has appended in its term but not applied yet, each with the client
+   * request that waits for the result.
+   */
+  static final class PendingProposals {
+    private record Proposal(EntryId entry, long request) {}
+
+    private final Deque<Proposal> proposals = new ArrayDeque<>();
+
+    void add(EntryId entry, long request) {
+      Assertion.that(
+          proposals.isEmpty() || proposals.getLast().entry().index() < entry.index(),
+          "proposals must be in log order");
+      proposals.addLast(new Proposal(entry, request));
+    }
+
+    /** Removes and returns the request that created this entry (same term and index), if any. */
+    OptionalLong removeRequestFor(EntryId applied) {
+      boolean isOldestProposal =
+          !proposals.isEmpty() && proposals.getFirst().entry().equals(applied);
+      if (!isOldestProposal) {
+        Assertion.that(
+            proposals.isEmpty() || proposals.getFirst().entry().index() > applied.index(),
+            "a proposal must be applied at its own index");
+        return OptionalLong.empty();
+      }
+      return OptionalLong.of(proposals.removeFirst().request());
+    }
+
+    void abandonAll(LongConsumer abandon) {
+      while (!proposals.isEmpty()) {
+        abandon.accept(proposals.removeFirst().request());
+      }
+    }
   }
 }

@@ -1,5 +1,7 @@
 package minos.raft;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -180,9 +182,7 @@ record Reconfiguration(
 
   private boolean isCaughtUp(LearnerCatchUp catchUp) {
     return rules.isCaughtUp(
-        catchUp.completedRounds(),
-        catchUp.lastRoundDurationNanos(),
-        server.minElectionTimeoutNanos());
+        catchUp.completedRounds, catchUp.lastRoundDurationNanos, server.minElectionTimeoutNanos());
   }
 
   /** Returns a learner's catch-up tracker, creating it if needed. */
@@ -209,7 +209,7 @@ record Reconfiguration(
       }
       // A learner that has caught up keeps completing rounds while it waits for the others.
       LearnerCatchUp catchUp = catchUpOf(change, id);
-      if (catchUp.completedRounds() >= LearnerCatchUp.ROUNDS_MAX && !isCaughtUp(catchUp)) {
+      if (catchUp.completedRounds >= LearnerCatchUp.ROUNDS_MAX && !isCaughtUp(catchUp)) {
         abort(leadership, change, id + " is too slow to catch up");
         return;
       }
@@ -264,5 +264,56 @@ record Reconfiguration(
 
   private void appendMembership(LeaderState leadership, Membership next) {
     replication.append(leadership, Entry.Kind.MEMBERSHIP, MembershipCodec.encode(next));
+  }
+
+  /**
+   * A membership change that an operator has requested and a leader is carrying out.
+   *
+   * @param oldMembership the membership before this change
+   * @param requestIds all requests for this change; they will get the same answer
+   */
+  record PendingMembershipChange(
+      MembershipChange requested,
+      Membership oldMembership,
+      List<Long> requestIds,
+      SortedMap<NodeId, LearnerCatchUp> catchUpByLearner) {
+    PendingMembershipChange(long request, MembershipChange requested, Membership oldMembership) {
+      this(requested, oldMembership, new ArrayList<>(List.of(request)), new TreeMap<>());
+    }
+  }
+
+  /**
+   * Tracks a learner's catch-up rounds (dissertation §4.2.1). A round ends when the learner has all
+   * entries that existed when the round began.
+   */
+  static final class LearnerCatchUp {
+    /** The number of rounds after which the learner counts as too slow. */
+    static final int ROUNDS_MAX = 10;
+
+    private long targetIndex;
+    private long roundStartNanos;
+    private int completedRounds;
+    private long lastRoundDurationNanos;
+
+    LearnerCatchUp(long lastIndex, long nowNanos) {
+      this.targetIndex = lastIndex;
+      this.roundStartNanos = nowNanos;
+    }
+
+    /**
+     * Ends the current round and starts the next if the learner has reached the round's target
+     * index.
+     *
+     * @param matchIndex the learner's matchIndex
+     * @param lastIndex the leader's last index, which is the target of the next round
+     */
+    void onProgress(long matchIndex, long lastIndex, long nowNanos) {
+      if (matchIndex >= targetIndex) {
+        completedRounds++;
+        lastRoundDurationNanos = nowNanos - roundStartNanos;
+        targetIndex = lastIndex;
+        roundStartNanos = nowNanos;
+      }
+    }
   }
 }

@@ -62,7 +62,7 @@ final class SnapshotTransfer {
   private void sendChunk(LeaderState leadership, NodeId peer, SnapshotMetadata metadata) {
     long now = server.nowNanos();
     OutgoingSnapshot outgoing = leadership.outgoingSnapshots().get(peer);
-    if (outgoing == null || !outgoing.metadata().equals(metadata)) {
+    if (outgoing == null || !outgoing.metadata.equals(metadata)) {
       outgoing = new OutgoingSnapshot(metadata);
       leadership.outgoingSnapshots().put(peer, outgoing);
     }
@@ -73,7 +73,7 @@ final class SnapshotTransfer {
               peer,
               leadership.term(),
               metadata,
-              outgoing.offset(),
+              outgoing.offset,
               server.config().compaction().chunkBytes(),
               leadership.reads().newestRound()));
     }
@@ -90,7 +90,7 @@ final class SnapshotTransfer {
             server.nowNanos(),
             rules.roundConfirmed(reply.round(), leadership.reads().newestRound()));
     OutgoingSnapshot outgoing = leadership.outgoingSnapshots().get(follower);
-    if (outgoing != null && outgoing.metadata().last().equals(reply.snapshot())) {
+    if (outgoing != null && outgoing.metadata.last().equals(reply.snapshot())) {
       outgoing.onChunkRequest(reply.nextOffset(), server.nowNanos(), ackTimeoutNanos, rules);
     }
   }
@@ -182,8 +182,7 @@ final class SnapshotTransfer {
 
   private void requestNextChunk(NodeId leader, IncomingSnapshot current, long round) {
     Message reply =
-        new Message.InstallReply(
-            server.term(), current.lastIncluded(), current.nextOffset(), round);
+        new Message.InstallReply(server.term(), current.metadata.last(), current.nextOffset, round);
     server.emit(new Effect.Send(leader, reply, NO_WRITE));
   }
 
@@ -262,13 +261,45 @@ final class SnapshotTransfer {
       isStoringChunk = false;
       nextOffset = newNextOffset;
     }
+  }
 
-    EntryId lastIncluded() {
-      return metadata.last();
+  /** A snapshot that a leader is sending to one follower, one chunk at a time. */
+  static final class OutgoingSnapshot {
+    private final SnapshotMetadata metadata;
+
+    /** The offset of the chunk that is being sent or not acknowledged yet. */
+    private long offset;
+
+    private long chunkSentAtNanos;
+    private boolean awaitsAck;
+
+    OutgoingSnapshot(SnapshotMetadata metadata) {
+      this.metadata = metadata;
     }
 
-    long nextOffset() {
-      return nextOffset;
+    /**
+     * Whether to send the current chunk: it was not sent yet, or its acknowledgement is overdue.
+     */
+    boolean isDue(long nowNanos, long retryTimeoutNanos, SnapshotRules rules) {
+      boolean isAckOverdue = nowNanos - chunkSentAtNanos >= retryTimeoutNanos;
+      return !awaitsAck || (isAckOverdue && rules.retriesChunks());
+    }
+
+    void onChunkSent(long nowNanos) {
+      awaitsAck = true;
+      chunkSentAtNanos = nowNanos;
+    }
+
+    /**
+     * Handles the follower's request for a chunk. A request for the same or an earlier chunk may be
+     * stale, so the leader obeys it only after the ack timeout.
+     */
+    void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
+      boolean isAckOverdue = nowNanos - chunkSentAtNanos >= ackTimeoutNanos;
+      if (nextOffset > offset || (isAckOverdue && rules.retriesChunks())) {
+        offset = nextOffset;
+        awaitsAck = false;
+      }
     }
   }
 }

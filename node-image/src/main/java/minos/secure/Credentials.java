@@ -112,4 +112,18 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   public String toString() {
     return "Credentials[tls=" + tls.isPresent() + ", token=" + !token.isEmpty() + "]";
   }
+
+  /**
+   * A connection was refused because the other side is not trusted; the message is one line for the
+   * log.
+   */
+  public static final class UntrustedPeerException extends IOException {
+    UntrustedPeerException(String why) {
+      super(why);
+    }
+
+    UntrustedPeerException(String why, Throwable cause) {
+      super(why, cause);
+    }
+  }
 }

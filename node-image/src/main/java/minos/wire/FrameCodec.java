@@ -4,7 +4,18 @@ import static minos.kv.StoreCodecs.COMMAND;
 import static minos.kv.StoreCodecs.QUERY;
 import static minos.kv.StoreCodecs.REPLY;
 
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import minos.bytes.Codec;
 import minos.bytes.CodecTable;
 import minos.bytes.Decoder;
@@ -13,8 +24,16 @@ import minos.bytes.MalformedBytesException;
 import minos.bytes.RecordLayout;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
+import minos.client.ClusterAdminRequest;
+import minos.client.ClusterView;
+import minos.client.ServerAdminRequest;
+import minos.client.ServerAdminResponse;
+import minos.client.ServerAdminResponse.LogIndices;
 import minos.client.SubscriptionEnd;
+import minos.raft.MembershipChange;
+import minos.raft.MembershipCodec;
 import minos.raft.NodeId;
+import minos.raft.Role;
 
 /**
  * Encodes frames, without the length prefix. In the tables below, each {@code add} begins with the
@@ -30,6 +49,61 @@ public final class FrameCodec {
   /** Identifies connections of this protocol and version. */
   private static final String PROTOCOL = "minos/1";
 
+  private static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");
+
+  private static final Codec<MembershipChange> CHANGE =
+      RecordLayout.of(
+          MembershipChange.class,
+          "voters learners leaving",
+          addressMap(SortedMap.class, TreeMap::new),
+          nodeIdSet(SortedSet.class, TreeSet::new));
+
+  private static final Codec<ClusterAdminRequest> CLUSTER_REQUEST =
+      new CodecTable<>(ClusterAdminRequest.class, "cluster request", CHANGE, NODE_ID)
+          .add(1, ClusterAdminRequest.Members.class, "")
+          .add(2, ClusterAdminRequest.Change.class, "change")
+          .add(3, ClusterAdminRequest.Transfer.class, "target")
+          .build();
+
+  private static final Codec<ClusterView> CLUSTER_VIEW =
+      RecordLayout.of(ClusterView.class, "leader term membership", NODE_ID, MembershipCodec.CODEC);
+
+  private static final Codec<Integer> ENTRY_LIMIT =
+      new Codec<>(
+          int.class,
+          (encoder, max) -> encoder.varint(max),
+          decoder -> Math.clamp(decoder.varint(), 0, Integer.MAX_VALUE));
+
+  private static final Codec<ServerAdminRequest> SERVER_REQUEST =
+      new CodecTable<>(ServerAdminRequest.class, "admin request", ENTRY_LIMIT)
+          .add(1, ServerAdminRequest.Status.class, "")
+          .add(2, ServerAdminRequest.Entries.class, "from max")
+          .add(3, ServerAdminRequest.Detach.class, "")
+          .add(4, ServerAdminRequest.Attach.class, "")
+          .build();
+
+  private static final Codec<ServerAdminResponse> SERVER_RESPONSE =
+      new CodecTable<>(
+              ServerAdminResponse.class,
+              "admin response",
+              NODE_ID,
+              MessageCodec.ENTRY,
+              new Codec<Role>(
+                  Role.class,
+                  (encoder, role) -> encoder.string(role.name()),
+                  FrameCodec::decodeRole),
+              RecordLayout.of(LogIndices.class, "firstIndex commitIndex appliedIndex lastIndex"),
+              addressMap(Map.class, LinkedHashMap::new),
+              nodeIdSet(Set.class, LinkedHashSet::new))
+          .add(
+              1,
+              ServerAdminResponse.ServerStatus.class,
+              "self term role leader log detached servers learners")
+          .add(2, ServerAdminResponse.LogEntries.class, "commitIndex entries")
+          .add(5, ServerAdminResponse.Done.class, "")
+          .add(6, ServerAdminResponse.Refused.class, "why")
+          .build();
+
   /** The name of a server, or an empty string for none. */
   private static final Codec<Optional<NodeId>> OPTIONAL_NODE_ID =
       new Codec<>(
@@ -38,10 +112,10 @@ public final class FrameCodec {
           FrameCodec::decodeOptionalNodeId);
 
   private static final Codec<Frame.Caller> CALLER =
-      RecordLayout.of(Frame.Caller.class, "id incarnation address", AdminCodecs.NODE_ID);
+      RecordLayout.of(Frame.Caller.class, "id incarnation address", NODE_ID);
 
   private static final CodecTable<ClientRequest> REQUESTS =
-      new CodecTable<>(ClientRequest.class, "request", COMMAND, AdminCodecs.CLUSTER_REQUEST)
+      new CodecTable<>(ClientRequest.class, "request", COMMAND, CLUSTER_REQUEST)
           .add(5, ClientRequest.Propose.class, "id command")
           .add(12, ClientRequest.Administer.class, "id wish")
           .addWriter(ClientRequest.Read.class, FrameCodec::encodeRead)
@@ -57,8 +131,7 @@ public final class FrameCodec {
                       decoder.varint(), QUERY.decode(decoder), /* anywhere= */ true));
 
   private static final CodecTable<ClientResponse> RESPONSES =
-      new CodecTable<>(
-              ClientResponse.class, "response", REPLY, OPTIONAL_NODE_ID, AdminCodecs.CLUSTER_VIEW)
+      new CodecTable<>(ClientResponse.class, "response", REPLY, OPTIONAL_NODE_ID, CLUSTER_VIEW)
           .add(7, ClientResponse.Answered.class, "id reply")
           .add(8, ClientResponse.Rejected.class, "id leader")
           .add(9, ClientResponse.Indeterminate.class, "id leader")
@@ -78,8 +151,8 @@ public final class FrameCodec {
               "frame",
               MessageCodec.MESSAGE,
               MessageCodec.ENTRY,
-              AdminCodecs.SERVER_REQUEST,
-              AdminCodecs.SERVER_RESPONSE,
+              SERVER_REQUEST,
+              SERVER_RESPONSE,
               SUBSCRIPTION_END)
           .addWriter(Frame.Hello.class, FrameCodec::encodeHello)
           .addReader(HELLO_TAG, FrameCodec::decodeHello)
@@ -134,5 +207,40 @@ public final class FrameCodec {
     Optional<Frame.Caller> server = decoder.optional(CALLER::decode);
     String token = decoder.string();
     return new Frame.Hello(server, receiver, token);
+  }
+
+  private static Codec<Map<NodeId, String>> addressMap(
+      Class<?> type, Supplier<Map<NodeId, String>> newMap) {
+    return new Codec<>(
+        type,
+        (encoder, map) ->
+            encoder.list(
+                map.entrySet(),
+                server -> encoder.string(server.getKey().name()).string(server.getValue())),
+        decoder -> {
+          Map<NodeId, String> map = newMap.get();
+          for (int remaining = decoder.readCount(); remaining > 0; remaining--) {
+            map.put(NODE_ID.decode(decoder), decoder.string());
+          }
+          return map;
+        });
+  }
+
+  private static Codec<Set<NodeId>> nodeIdSet(
+      Class<?> type, Function<List<NodeId>, Set<NodeId>> newSet) {
+    return new Codec<>(
+        type,
+        (encoder, ids) -> encoder.list(ids, id -> encoder.string(id.name())),
+        decoder -> newSet.apply(decoder.list(NODE_ID::decode)));
+  }
+
+  private static Role decodeRole(Decoder decoder) throws MalformedBytesException {
+    String name = decoder.string();
+    for (Role role : Role.values()) {
+      if (role.name().equals(name)) {
+        return role;
+      }
+    }
+    throw decoder.malformed("unknown role");
   }
 }

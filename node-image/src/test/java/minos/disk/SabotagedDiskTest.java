@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import minos.node.storage.ServerStorage;
 import minos.node.storage.SnapshotStore;
-import minos.node.storage.StorageFileRoles;
 import minos.node.storage.TermAndVoteFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -27,7 +27,7 @@ class SabotagedDiskTest extends DiskContract {
       new SabotagedDisk(
           cache,
           "volatile",
-          StorageFileRoles::of,
+          ServerStorage::roleOf,
           point -> {
             throw new Ended(point.label());
           },

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import minos.node.storage.DurableLog;
 import minos.node.storage.LogSegments;
-import minos.node.storage.StorageFileRoles;
+import minos.node.storage.ServerStorage;
 import minos.node.storage.TermAndVoteFile;
 import minos.raft.Effect;
 import minos.raft.Entry;
@@ -34,7 +34,7 @@ class SimulatedDiskTest extends DiskContract {
       new DurableLog.Settings(N1, 1, 1 << 12, true, RaftRules.OF_THE_PAPER);
   private static final byte[] DATA = {1, 2, 3};
 
-  private final SimulatedDisk disk = new SimulatedDisk(StorageFileRoles::of, point -> {});
+  private final SimulatedDisk disk = new SimulatedDisk(ServerStorage::roleOf, point -> {});
 
   /** With forces that take their time, as those of a server that runs. */
   @Override
@@ -55,7 +55,7 @@ class SimulatedDiskTest extends DiskContract {
   void can_lose_writes_until_their_fsync_has_ended() throws IOException {
     int lost = 0;
     for (int seed = 0; seed < 50; seed++) {
-      SimulatedDisk each = new SimulatedDisk(StorageFileRoles::of, point -> {});
+      SimulatedDisk each = new SimulatedDisk(ServerStorage::roleOf, point -> {});
       each.beginDeferringFsyncs();
       Disk.File file = each.open("f");
       file.write(0, DATA);
@@ -89,7 +89,7 @@ class SimulatedDiskTest extends DiskContract {
       throws IOException {
     SimulatedDisk dying =
         new SimulatedDisk(
-            StorageFileRoles::of,
+            ServerStorage::roleOf,
             point -> {
               throw new IllegalStateException(point.label());
             });
@@ -174,7 +174,7 @@ class SimulatedDiskTest extends DiskContract {
   void holds_nothing_later_where_its_process_ends_before_an_fsync(long seed) throws IOException {
     SimulatedDisk each =
         new SimulatedDisk(
-            StorageFileRoles::of,
+            ServerStorage::roleOf,
             point -> {
               throw new IllegalStateException(point.label());
             });

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import minos.invariant.StoreModel.StateMachineModel;
 import minos.raft.EntryId;
 import minos.raft.Event;
 import minos.raft.Membership;

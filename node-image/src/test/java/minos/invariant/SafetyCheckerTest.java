@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import minos.invariant.StoreModel.StateMachineModel;
 import minos.raft.Effect;
 import minos.raft.Entry;
 import minos.raft.EntryId;

@@ -1,6 +1,8 @@
 package minos.client.socket;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +21,14 @@ import java.util.function.Supplier;
 import minos.client.CallOutcome;
 import minos.client.ClientCall;
 import minos.client.ClientCore;
+import minos.client.ClientRequest;
+import minos.client.ClientResponse;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.secure.Credentials;
+import minos.wire.Frame;
+import minos.wire.FrameStream;
+import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,7 +184,7 @@ public final class SocketClient implements AutoCloseable {
       throw new IllegalStateException(
           "redirected to " + server + ", whose address this client does not know");
     }
-    ServerConnection connection = new ServerConnection(server, address, credentials, this::onEvent);
+    ServerConnection connection = new ServerConnection(server, address);
     connection.start();
     return connection;
   }
@@ -209,8 +217,93 @@ public final class SocketClient implements AutoCloseable {
       if (event instanceof ClientCore.Event.Received) {
         return event;
       }
-      boolean wasCurrentConnection = connections.remove(from.server(), from);
+      boolean wasCurrentConnection = connections.remove(from.server, from);
       return wasCurrentConnection ? event : null;
     });
+  }
+
+  /**
+   * The connection to one server, opened with the first request. Its threads report each response,
+   * and then one disconnect.
+   */
+  private final class ServerConnection {
+
+    private final NodeId server;
+    private final InetSocketAddress address;
+    private final Outbox outbox = new Outbox(/* maxFrames= */ 1024, /* maxBytes= */ 32L << 20);
+    private final Thread writerThread;
+
+    ServerConnection(NodeId server, InetSocketAddress address) {
+      this.server = server;
+      this.address = address;
+      this.writerThread = ClientSockets.threadBuilder("to-" + server).unstarted(this::run);
+    }
+
+    void start() {
+      writerThread.start();
+    }
+
+    /** Sends a request without blocking. */
+    void send(ClientRequest request) {
+      outbox.addDroppingOldest(new Frame.Ask(request));
+    }
+
+    /** Closes the connection; its threads end soon afterwards. */
+    void close() {
+      writerThread.interrupt();
+    }
+
+    private void run() {
+      boolean connected = false;
+      try (Socket socket = new Socket()) {
+        FrameStream stream =
+            ClientSockets.connect(socket, address, Optional.of(server), credentials);
+        connected = true;
+        Thread reader = ClientSockets.threadBuilder("from-" + server).start(() -> readLoop(stream));
+        try {
+          writeLoop(stream);
+        } finally {
+          stream.close();
+          reader.join();
+        }
+      } catch (IOException | InterruptedException e) { // writeLoop ends only by an exception
+        onEvent(
+            this,
+            connected
+                ? new ClientCore.Event.Disconnected(server, "connection lost")
+                : new ClientCore.Event.Unreachable(server, String.valueOf(e.getMessage())));
+      }
+    }
+
+    private void writeLoop(FrameStream stream) throws IOException, InterruptedException {
+      while (true) {
+        var frames = outbox.takeAll(ClientSockets.PING_INTERVAL.toNanos());
+        if (frames.isEmpty()) {
+          stream.write(new Frame.Ping());
+        }
+        for (Frame frame : frames) {
+          stream.write(frame);
+        }
+        stream.flush();
+      }
+    }
+
+    private void readLoop(FrameStream stream) {
+      try {
+        while (true) {
+          Frame frame = stream.read(Frame.MAX_BYTES);
+          if (frame instanceof Frame.Answer(ClientResponse response)) {
+            onEvent(this, new ClientCore.Event.Received(server, response));
+          } else if (!(frame instanceof Frame.Pong)) {
+            throw frame.unexpectedError();
+          }
+        }
+      } catch (IOException e) {
+        // The writing thread reports the reason.
+      } finally {
+        stream.close();
+        writerThread.interrupt(); // the writer may be waiting for a frame
+      }
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
+import minos.node.admin.PrometheusText.DurationHistogram;
 import minos.node.events.NodeEvent;
 import minos.node.events.NodeEvent.Kind;
 

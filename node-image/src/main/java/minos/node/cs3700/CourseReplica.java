@@ -5,13 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import minos.bytes.Decoder;
+import minos.bytes.Encoder;
+import minos.bytes.MalformedBytesException;
 import minos.node.json.JsonFields;
 import minos.node.json.JsonFormatter;
 import minos.node.memory.InMemoryServer;
 import minos.raft.Entry;
 import minos.raft.Event;
+import minos.raft.InvariantViolationException;
 import minos.raft.Message;
 import minos.raft.NodeId;
+import minos.raft.Payload;
 import minos.raft.RaftConfig;
 import minos.raft.RaftRules;
 import minos.raft.Role;
@@ -157,5 +162,21 @@ final class CourseReplica implements InMemoryServer.Callbacks {
     fields.put("leader", server.status().leader().map(NodeId::name).orElse(BROADCAST_ID));
     fields.put("type", type);
     return fields;
+  }
+
+  /** A put command in the log. */
+  private record PutCommand(String key, String value) {
+    Payload encode() {
+      return new Payload(new Encoder().string(key).string(value).toBytes());
+    }
+
+    static PutCommand decode(Payload payload) {
+      try {
+        Decoder decoder = new Decoder(payload.bytes());
+        return new PutCommand(decoder.string(), decoder.string());
+      } catch (MalformedBytesException e) {
+        throw new InvariantViolationException("a committed entry is not a put: " + e.getMessage());
+      }
+    }
   }
 }

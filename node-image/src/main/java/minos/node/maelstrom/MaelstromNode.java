@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import minos.bytes.Decoder;
+import minos.bytes.Encoder;
+import minos.bytes.MalformedBytesException;
 import minos.node.json.JsonFields;
 import minos.node.json.JsonFormatter;
 import minos.node.memory.InMemoryServer;
 import minos.raft.Entry;
 import minos.raft.Event;
+import minos.raft.InvariantViolationException;
 import minos.raft.Message;
 import minos.raft.NodeId;
 import minos.raft.Payload;
@@ -180,5 +184,88 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   static String formatLine(String source, String target, String body) {
     return "{\"src\":%s,\"dest\":%s,\"body\":%s}"
         .formatted(JsonFormatter.quote(source), JsonFormatter.quote(target), body);
+  }
+
+  /**
+   * A client request in the log, with the name of the node that must answer it.
+   *
+   * @param number the number of the request at that node, from 0
+   * @param body the body as the client sent it
+   */
+  private record MaelstromRequest(String node, int number, String body) {
+    Payload encode() {
+      return new Payload(new Encoder().string(node).varint(number).string(body).toBytes());
+    }
+
+    static MaelstromRequest decode(Payload payload) {
+      try {
+        Decoder decoder = new Decoder(payload.bytes());
+        return new MaelstromRequest(decoder.string(), (int) decoder.varint(), decoder.string());
+      } catch (MalformedBytesException e) {
+        throw new InvariantViolationException(
+            "a committed entry is not a request: " + e.getMessage());
+      }
+    }
+  }
+
+  /** The keys and values of a Maelstrom node, stored as raw JSON strings. */
+  private static final class MaelstromKvState {
+    // Error codes of Maelstrom's protocol.
+    private static final int NOT_SUPPORTED = 10;
+    private static final int MALFORMED_REQUEST = 12;
+    private static final int KEY_DOES_NOT_EXIST = 20;
+    private static final int PRECONDITION_FAILED = 22;
+
+    private final Map<String, String> values = new HashMap<>();
+
+    /**
+     * Executes a committed request. A malformed request gets an error reply, since it must not
+     * crash the node.
+     */
+    MaelstromReply execute(JsonFields request) {
+      try {
+        return dispatch(request);
+      } catch (IllegalArgumentException e) {
+        return MaelstromReply.error(MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+      }
+    }
+
+    private MaelstromReply dispatch(JsonFields request) {
+      return switch (request.string("type")) {
+        case "read" -> read(request.rawJson("key"));
+        case "write" -> {
+          values.put(request.rawJson("key"), request.rawJson("value"));
+          yield MaelstromReply.ok("write");
+        }
+        case "cas" -> compareAndSet(request.rawJson("key"), request);
+        default ->
+            MaelstromReply.error(
+                NOT_SUPPORTED, "unknown type of request: " + request.string("type"));
+      };
+    }
+
+    private MaelstromReply read(String key) {
+      String current = values.get(key);
+      return current == null ? noSuchKey(key) : MaelstromReply.read(current);
+    }
+
+    private MaelstromReply compareAndSet(String key, JsonFields request) {
+      String current = values.get(key);
+      boolean mayCreate = request.find("create_if_not_exists").equals(Optional.of("true"));
+      if (current == null && !mayCreate) {
+        return noSuchKey(key);
+      }
+      String expected = request.rawJson("from");
+      if (current != null && !current.equals(expected)) {
+        return MaelstromReply.error(
+            PRECONDITION_FAILED, "expected " + expected + ", found " + current);
+      }
+      values.put(key, request.rawJson("to"));
+      return MaelstromReply.ok("cas");
+    }
+
+    private static MaelstromReply noSuchKey(String key) {
+      return MaelstromReply.error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package minos.node.net;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -15,14 +17,15 @@ public final class ConnectedClients {
   /** The total memory limit for large incoming frames and unsent responses. */
   private static final long MAX_BYTES = 64L << 20;
 
-  private final int maxClients;
+  private static final int MAX_CLIENTS = 16_384;
+
+  /** File descriptors reserved for the log, peers, the admin endpoint, and pending handshakes. */
+  private static final long RESERVED_DESCRIPTORS = 2048;
+
+  private final int maxClients = clientLimit();
 
   private final Set<ClientConnection> connected = ConcurrentHashMap.newKeySet();
   private final AtomicLong totalReservedBytes = new AtomicLong();
-
-  ConnectedClients(int maxClients) {
-    this.maxClients = maxClients;
-  }
 
   void add(ClientConnection client) {
     connected.add(client);
@@ -91,5 +94,21 @@ public final class ConnectedClients {
   private void evict(ClientConnection client) {
     remove(client);
     client.close();
+  }
+
+  /**
+   * The maximum number of clients, which leaves enough file descriptors for the server's other
+   * files and connections.
+   */
+  private static int clientLimit() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? clientLimit(unix.getMaxFileDescriptorCount())
+        : MAX_CLIENTS;
+  }
+
+  static int clientLimit(long descriptors) {
+    // Even if the limit is too low for the reserve, clients get a quarter of it.
+    long clientFds = Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors / 4);
+    return (int) Math.min(MAX_CLIENTS, clientFds);
   }
 }

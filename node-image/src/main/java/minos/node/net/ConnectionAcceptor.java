@@ -14,9 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minos.bytes.MalformedBytesException;
 import minos.raft.NodeId;
-import minos.secure.UntrustedPeerException;
+import minos.secure.Credentials.UntrustedPeerException;
 import minos.wire.Frame;
 import minos.wire.FrameStream;
+import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +56,10 @@ public final class ConnectionAcceptor {
    * Creates the acceptor without starting it.
    *
    * @param socket a bound socket, which this object closes
-   * @param maxClients the maximum number of connected clients
    */
   public ConnectionAcceptor(
       NodeId self,
       ServerSocket socket,
-      int maxClients,
       InboundHandler handler,
       NetworkResources network,
       Consumer<String> log) {
@@ -70,7 +69,7 @@ public final class ConnectionAcceptor {
     this.network = network;
     this.log = new RateLimitedLogger(log);
     this.handshakes = new PendingHandshakes(self.name());
-    this.clients = new ConnectedClients(maxClients);
+    this.clients = new ConnectedClients();
     this.acceptThread =
         Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::acceptLoop);
   }
@@ -198,14 +197,7 @@ public final class ConnectionAcceptor {
   /** Keeps one connection for each peer: the newest. */
   private void servePeer(Frame.Caller caller, FrameStream stream) throws IOException {
     handler.peerConnected(caller);
-    InboundPeerConnection newest =
-        new InboundPeerConnection(
-            caller,
-            stream,
-            network,
-            handler,
-            log,
-            closedPeer -> peers.remove(closedPeer.peer(), closedPeer));
+    InboundPeerConnection newest = new InboundPeerConnection(caller, stream);
     InboundPeerConnection older = peers.put(caller.id(), newest);
     if (older != null) {
       older.close();
@@ -327,6 +319,57 @@ public final class ConnectionAcceptor {
       } catch (IOException e) {
         // The socket is closed in any case.
       }
+    }
+  }
+
+  /**
+   * Receives messages on a connection opened by a peer. Only pongs go back on it; Raft replies use
+   * a separate connection.
+   */
+  private final class InboundPeerConnection implements Transport.Receiver {
+    /** The time after which a silent connection is closed; peers send five pings per second. */
+    private static final int IDLE_TIMEOUT_MILLIS = 1500;
+
+    private final Frame.Caller peer;
+
+    private final Outbox pongs = new Outbox(/* maxFrames= */ 1, /* maxBytes= */ 1);
+    private final Transport transport;
+
+    InboundPeerConnection(Frame.Caller peer, FrameStream stream) throws IOException {
+      this.peer = peer;
+      this.transport =
+          network.reactor().newTransport(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
+    }
+
+    void start() {
+      transport.start();
+    }
+
+    @Override
+    public void onFrame(Frame received) throws IOException {
+      if (network.detachedFromPeers().get()) {
+        throw new IOException("detached");
+      }
+      if (received instanceof Frame.Peer peerMessage) {
+        handler.onMessage(peer, peerMessage);
+      } else if (received instanceof Frame.Ping) {
+        pongs.addDroppingOldest(new Frame.Pong());
+        transport.flush();
+      } else {
+        throw received.unexpectedError();
+      }
+    }
+
+    @Override
+    public void onClosed(IOException cause) {
+      peers.remove(peer.id(), this);
+      if (cause instanceof MalformedBytesException) {
+        log.accept("closed the connection from " + peer.id() + ": " + cause.getMessage());
+      }
+    }
+
+    void close() {
+      transport.close();
     }
   }
 }

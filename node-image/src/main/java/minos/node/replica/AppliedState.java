@@ -8,6 +8,7 @@ import minos.kv.TimestampedCommand;
 import minos.raft.Entry;
 import minos.raft.InvariantViolationException;
 import minos.raft.NodeId;
+import minos.raft.RaftCore;
 import minos.raft.RaftRules;
 import minos.raft.SnapshotMetadata;
 
@@ -21,18 +22,22 @@ final class AppliedState {
   private long lastApplied;
 
   /**
-   * Wraps a state machine.
+   * Wraps the state machine of a core that was just restored.
    *
-   * @param lastApplied the index of the last applied entry
-   * @param clock the cluster clock, which also timestamps a leader's new commands
+   * @param clockSpeed how many times faster than the server's clock the cluster's time runs
    */
-  AppliedState(
-      NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long lastApplied) {
-    this.self = self;
-    this.rules = rules;
-    this.clock = clock;
+  AppliedState(RaftCore core, StateMachine machine, int clockSpeed) {
+    this.self = core.status().self();
+    this.rules = core.rules();
     this.machine = machine;
-    this.lastApplied = lastApplied;
+    this.lastApplied = core.status().log().snapshotIndex();
+    this.clock = new ClusterClock(core.nowNanos(), clockSpeed);
+    clock.advanceTo(machine.timeNanos(), core.nowNanos());
+  }
+
+  /** The timestamp for a leader's new command. */
+  long clusterTimeAt(long nowNanos) {
+    return clock.timeAt(nowNanos);
   }
 
   StateMachine machine() {
@@ -107,6 +112,36 @@ final class AppliedState {
             "committed " + entry.id() + " cannot be decoded: " + e.getMessage());
       }
       return new Reply.Done(); // a planted flaw skips the command
+    }
+  }
+
+  /**
+   * The clock for session expiry: the latest timestamp in the log, plus the local monotonic time
+   * that has passed since then. The clock starts at 0 with a new log, and resumes from the log's
+   * time after a restart.
+   */
+  static final class ClusterClock {
+    private final int speedFactor;
+    private long offsetNanos;
+
+    /**
+     * Creates a clock that starts at 0.
+     *
+     * @param speedFactor how many times faster it runs than the server's clock
+     */
+    ClusterClock(long nowNanos, int speedFactor) {
+      this.speedFactor = speedFactor;
+      this.offsetNanos = -nowNanos * speedFactor;
+    }
+
+    /** Converts a time of this server's clock to the cluster's time. */
+    long timeAt(long nowNanos) {
+      return nowNanos * speedFactor + offsetNanos;
+    }
+
+    /** Moves the clock forward to the timestamp of a command in the log; never moves it back. */
+    void advanceTo(long timestampNanos, long nowNanos) {
+      offsetNanos = Math.max(offsetNanos, timestampNanos - nowNanos * speedFactor);
     }
   }
 }

@@ -13,6 +13,7 @@ import minos.kv.Command;
 import minos.kv.Reply;
 import minos.kv.StateQuery;
 import minos.kv.TimestampedCommand;
+import minos.node.replica.PendingRequests.PendingRequest;
 import minos.raft.Effect;
 import minos.raft.Event;
 import minos.raft.MembershipChange;
@@ -28,15 +29,13 @@ final class ClientRequestHandler {
   private final RaftCore core;
   private final RaftRules rules;
   private final AppliedState state;
-  private final ClusterClock clock;
   private final PendingRequests pending = new PendingRequests();
   private final List<Effect.ServeRead> waitingReads = new ArrayList<>();
 
-  ClientRequestHandler(RaftCore core, AppliedState state, ClusterClock clock) {
+  ClientRequestHandler(RaftCore core, AppliedState state) {
     this.core = core;
     this.rules = core.rules();
     this.state = state;
-    this.clock = clock;
   }
 
   /** The number of pending requests. */
@@ -60,7 +59,8 @@ final class ClientRequestHandler {
         switch (request) {
           case ClientRequest.Propose(long ignored, Command command) ->
               new Event.Proposed(
-                  requestNumber, new TimestampedCommand(clock.timeAt(nowNanos), command).encode());
+                  requestNumber,
+                  new TimestampedCommand(state.clusterTimeAt(nowNanos), command).encode());
           case ClientRequest.Read read ->
               new Event.ReadRequested(requestNumber, /* allowsFollower= */ read.anywhere());
           case ClientRequest.Administer(long ignored, ClusterAdminRequest adminRequest) ->

@@ -3,8 +3,13 @@ package minos.node.replica;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import minos.client.ClientRequest;
 import minos.client.ClientResponse;
+import minos.kv.Reply;
+import minos.raft.NodeId;
+import minos.raft.RaftRules;
 
 /**
  * The unanswered client requests, keyed by the Raft core's request number. Each is answered once.
@@ -38,5 +43,30 @@ final class PendingRequests {
       throw new IllegalStateException("second response to request " + number);
     }
     request.callback().accept(response.apply(request));
+  }
+
+  /**
+   * An unanswered client request.
+   *
+   * @param predictedReply a guess made before execution; used only by planted flaws (deliberate
+   *     bugs, which {@link RaftRules} switches on)
+   */
+  record PendingRequest(
+      ClientRequest request, Consumer<ClientResponse> callback, Optional<Reply> predictedReply) {
+
+    ClientResponse successResponse(Reply reply, RaftRules rules) {
+      boolean isMispredicted = predictedReply.isPresent() && !predictedReply.get().equals(reply);
+      Reply sentReply =
+          isMispredicted && !rules.answersWhatWasExecuted() ? predictedReply.get() : reply;
+      return new ClientResponse.Answered(request.id(), sentReply);
+    }
+
+    /** The response of a deposed leader, which cannot know whether the request will commit. */
+    ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {
+      if (predictedReply.isPresent() && rules.reportsSuccessWhenDeposed()) {
+        return new ClientResponse.Answered(request.id(), predictedReply.get());
+      }
+      return new ClientResponse.Indeterminate(request.id(), leader);
+    }
   }
 }

@@ -8,7 +8,7 @@ import minos.kv.SnapshotDecoder;
 import minos.kv.StateMachine;
 import minos.node.storage.SnapshotFile;
 import minos.node.storage.SnapshotStore;
-import minos.node.storage.SnapshotWriteException;
+import minos.node.storage.SnapshotStore.SnapshotWriteException;
 import minos.raft.Effect;
 import minos.raft.EntryId;
 import minos.raft.Event;

@@ -8,10 +8,12 @@ import java.util.function.Consumer;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.kv.Reply;
+import minos.kv.SnapshotEncoder;
 import minos.kv.StateMachine;
 import minos.raft.DiskSpace;
 import minos.raft.Effect;
 import minos.raft.Entry;
+import minos.raft.EntryId;
 import minos.raft.Event;
 import minos.raft.Member;
 import minos.raft.Membership;
@@ -37,7 +39,7 @@ public final class Replica {
   private final ReplicaEnvironment environment;
   private final ReplicaListener listener;
   private final AppliedState state;
-  private final SnapshotInProgress snapshot;
+  private final SnapshotInProgress snapshot = new SnapshotInProgress();
 
   /** Effects that wait until the state machine is available. */
   private final ArrayDeque<Effect> postponedEffects = new ArrayDeque<>();
@@ -60,16 +62,10 @@ public final class Replica {
     this.core = core;
     this.environment = environment;
     this.listener = environment.listener();
-    this.snapshot = new SnapshotInProgress(environment, listener);
     this.heldMessages = new MessagesAwaitingDisk(environment::send);
     this.nowNanos = core.nowNanos();
-    ClusterClock clusterClock = new ClusterClock(nowNanos, environment.sessionClockSpeed());
-    clusterClock.advanceTo(machine.timeNanos(), nowNanos);
-    RaftCore.Status status = core.status();
-    this.state =
-        new AppliedState(
-            status.self(), core.rules(), clusterClock, machine, status.log().snapshotIndex());
-    this.requests = new ClientRequestHandler(core, state, clusterClock);
+    this.state = new AppliedState(core, machine, environment.sessionClockSpeed());
+    this.requests = new ClientRequestHandler(core, state);
     this.watchers = new CommitWatchers(core);
   }
 
@@ -290,5 +286,76 @@ public final class Replica {
   private void serveWatchersAndReads() {
     watchers.onApplied(state.lastApplied());
     requests.serveDueReads();
+  }
+
+  /** A snapshot that is written in chunks while the state machine keeps running. */
+  private final class SnapshotInProgress {
+    /** The approximate chunk size, small enough not to delay requests. */
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    private Optional<SnapshotEncoder> encoder = Optional.empty();
+    private Optional<SnapshotMetadata> metadata = Optional.empty();
+
+    /**
+     * The last entry of the latest snapshot from a leader that could not be stored. That failure is
+     * reported once, however often the leader retries.
+     */
+    private Optional<EntryId> lastReportedFailure = Optional.empty();
+
+    void begin(SnapshotMetadata snapshot, StateMachine machine) {
+      environment.snapshots().begin(snapshot);
+      metadata = Optional.of(snapshot);
+      encoder = Optional.of(machine.beginSnapshot());
+    }
+
+    void writeNextChunk() {
+      if (encoder.isEmpty()) {
+        return;
+      }
+      Optional<byte[]> chunk = encoder.get().nextChunk(CHUNK_BYTES);
+      if (chunk.isPresent()) {
+        environment.snapshots().append(chunk.get());
+      } else {
+        encoder = Optional.empty();
+        environment.snapshots().finish();
+      }
+    }
+
+    boolean isActive() {
+      return encoder.isPresent();
+    }
+
+    void abandon() {
+      if (encoder.isPresent()) {
+        discardEncoder();
+        environment.snapshots().abandon();
+      }
+    }
+
+    /** Handles the result of any snapshot operation, on this server's snapshot or a leader's. */
+    void onSnapshotEvent(Event.SnapshotEvent event) {
+      switch (event) {
+        case Event.SnapshotTaken taken -> listener.snapshotTaken(taken.metadata().last());
+        case Event.SnapshotFailed(SnapshotMetadata snapshot, String why) -> {
+          if (metadata.equals(Optional.of(snapshot))) {
+            discardEncoder();
+          }
+          listener.snapshotFailed(snapshot.last(), why);
+        }
+        case Event.ChunksLost(EntryId last, String why) -> {
+          if (!lastReportedFailure.equals(Optional.of(last))) {
+            lastReportedFailure = Optional.of(last);
+            listener.snapshotFailed(last, why);
+          }
+        }
+        case Event.ChunkStored stored -> {}
+        case Event.SnapshotReceived received -> {}
+      }
+    }
+
+    private void discardEncoder() {
+      encoder.ifPresent(SnapshotEncoder::abort);
+      encoder = Optional.empty();
+    }
   }
 }

@@ -216,4 +216,11 @@ public final class SnapshotStore implements AutoCloseable {
     abandon();
     discardReceived();
   }
+
+  /** A snapshot could not be written; the previous one is still there. */
+  public static final class SnapshotWriteException extends IOException {
+    SnapshotWriteException(IOException cause) {
+      super(String.valueOf(cause.getMessage()), cause);
+    }
+  }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import minos.disk.Disk;
+import minos.node.storage.SnapshotStore.SnapshotWriteException;
 import minos.raft.SnapshotMetadata;
 import minos.wire.MessageCodec;
 

@@ -2,13 +2,7 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/**
- * Flaws (bugs planted on purpose) in the handling of clients and their sessions. Each flaw has an
- * id, a title, where the bug was seen, the violated property, how to trigger it, and who can
- * observe it ({@code STEPS}: the invariant checkers; {@code DISKS}: the final comparison of
- * replicas; {@code SERVICE}: clients, as degraded service). Its comment states the correct rule,
- * then what goes wrong here. A bare § refers to the Raft paper.
- */
+/** Flaws in the handling of clients and their sessions; see {@link Flaw}. */
 final class ClientFlaws {
   static final List<Flaw> ALL =
       List.of(

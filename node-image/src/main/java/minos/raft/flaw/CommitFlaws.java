@@ -2,13 +2,7 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/**
- * Deliberate bugs in committing and applying entries. Each flaw has an id, a title, where the bug
- * was seen, the violated property, how to trigger it, and who can observe it: the invariant checks
- * after each step ({@code STEPS}), or clients, through wrong replies ({@code CLIENTS}) or slow or
- * missing ones ({@code SERVICE}). Its comment states the correct rule, with its place in the Raft
- * paper, then what goes wrong here.
- */
+/** Flaws in committing and applying entries; see {@link Flaw}. */
 final class CommitFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -9,12 +9,8 @@ import minos.raft.Role;
 import minos.raft.TermAndVote;
 
 /**
- * Deliberate bugs in elections and the transfer of leadership. Each flaw has an id, a title, where
- * the bug was seen, the violated property, how to trigger it, and who can observe it: the invariant
- * checks ({@code STEPS}), a final comparison of disks ({@code DISKS}), or clients, through wrong
- * replies ({@code CLIENTS}) or slow or missing ones ({@code SERVICE}). Its comment states the
- * correct rule, then what goes wrong here. A bare § refers to the Raft paper. A ballot is a
- * server's term and vote.
+ * Flaws in elections and the transfer of leadership; see {@link Flaw}. A ballot is a server's term
+ * and vote.
  */
 final class ElectionFlaws {
   static final List<Flaw> ALL =

@@ -6,6 +6,10 @@ import minos.raft.RaftRules;
 /**
  * A known Raft bug that can be planted in the reference store: the rules of Raft, with exactly one
  * of them broken.
+ *
+ * <p>In the lists of built-in flaws, such as {@code ElectionFlaws}, the arguments are the parts of
+ * a {@link Card}. The comment above a flaw states the correct rule, then what goes wrong. Sections
+ * (§) and figures are those of the Raft paper, unless Ongaro's dissertation is named.
  */
 public abstract class Flaw implements RaftRules {
   private final Card card;

@@ -4,14 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import minos.raft.NodeId;
 
-/**
- * Flaws (bugs that can be planted) in changes of membership. Each flaw has an id, a title, where
- * the bug was seen, the violated property, how to trigger it, and who can observe it: the invariant
- * checks after each step ({@code STEPS}), or clients, through wrong replies ({@code CLIENTS}) or
- * slow or missing ones ({@code SERVICE}). The comment above a flaw states the correct rule, then
- * what goes wrong here. Sections are those of the Raft paper, unless Ongaro's dissertation is
- * named.
- */
+/** Flaws in changes of membership; see {@link Flaw}. */
 final class MembershipFlaws {
   static final List<Flaw> ALL =
       List.of(

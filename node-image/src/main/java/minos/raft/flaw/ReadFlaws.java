@@ -3,13 +3,7 @@ package minos.raft.flaw;
 import java.util.List;
 import minos.raft.Role;
 
-/**
- * Deliberate bugs in linearizable reads. Each flaw has an id, a title, where the bug was seen, the
- * violated property, how to trigger it, and who can observe it ({@code CLIENTS}: clients, in their
- * results; {@code SERVICE}: clients, as degraded service; {@code STEPS}: the checks of invariants
- * after each step of a server). The comment above each flaw states the correct rule, with its place
- * in the Raft paper or dissertation, then what goes wrong here.
- */
+/** Flaws in linearizable reads; see {@link Flaw}. */
 final class ReadFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -4,13 +4,7 @@ import java.util.List;
 import minos.raft.EntryId;
 import minos.raft.Role;
 
-/**
- * Deliberate bugs in the replication of the log. Each flaw has an id, a title, where the bug was
- * seen, the violated property, how to trigger it, and who can observe it ({@code STEPS}: the
- * invariant checks after each step; {@code SERVICE}: clients, as degraded service). The comment
- * above a flaw states the correct rule, with its place in the Raft paper, then what goes wrong
- * here.
- */
+/** Flaws in the replication of the log; see {@link Flaw}. */
 final class ReplicationFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -4,13 +4,7 @@ import java.util.List;
 import minos.raft.EntryId;
 import minos.raft.Membership;
 
-/**
- * Flaws (bugs that can be planted on purpose) in snapshots and compaction. Each flaw has an id, a
- * title, where the bug was seen, the violated property, how to trigger it, and who can observe it
- * ({@code STEPS}: the invariant checkers; {@code SERVICE}: clients, as degraded service). The
- * comment above each flaw states the correct rule, then what goes wrong here. Sections and figures
- * are those of the Raft paper, unless the dissertation is named.
- */
+/** Flaws in snapshots and compaction; see {@link Flaw}. */
 final class SnapshotFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -4,13 +4,7 @@ import java.util.List;
 import minos.raft.NodeId;
 import minos.raft.Payload;
 
-/**
- * Flaws (bugs that can be planted on purpose) in the execution of commands. Each flaw has an id, a
- * title, where the bug was seen, the violated property, how to trigger it, and who can observe it:
- * the invariant checks after each step ({@code STEPS}), a final comparison of disks ({@code
- * DISKS}), clients ({@code CLIENTS}), or only a dedicated test ({@code SCENE}). The comment above a
- * flaw states the correct rule (numbers refer to the Raft paper), then what goes wrong here.
- */
+/** Flaws in the execution of commands; see {@link Flaw}. */
 final class StateMachineFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -2,14 +2,7 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/**
- * Deliberate bugs in writing to the disk and recovering from it. Each flaw has an id, a title,
- * where the bug was seen, the violated property, how to trigger it, and who can observe it: the
- * invariant checks after each step ({@code STEPS}), a final comparison of disks ({@code DISKS}), or
- * clients, through wrong replies ({@code CLIENTS}) or slow or missing ones ({@code SERVICE}). The
- * comment above a flaw states the correct rule (numbers refer to the Raft paper), then what goes
- * wrong here.
- */
+/** Flaws in writing to the disk and recovering from it; see {@link Flaw}. */
 final class StorageFlaws {
   static final List<Flaw> ALL =
       List.of(

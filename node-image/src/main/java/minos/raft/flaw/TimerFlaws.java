@@ -2,12 +2,7 @@ package minos.raft.flaw;
 
 import java.util.List;
 
-/**
- * Flaws (bugs that can be planted) in timers. Each flaw has an id, a title, where the bug was seen,
- * the violated property, how to trigger it, and who can observe it ({@code SERVICE}: clients, as
- * degraded service). Its comment states the correct rule, then what goes wrong here. Sections and
- * figures are those of the Raft paper, unless the dissertation is named.
- */
+/** Flaws in timers; see {@link Flaw}. */
 final class TimerFlaws {
   static final List<Flaw> ALL =
       List.of(

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import minos.node.config.ServerOptions.RaftOptions;
+import minos.node.config.ServerOptions.StorageOptions;
 import minos.node.net.HostPort;
 import minos.node.storage.DurableLog;
 import minos.raft.CompactionSettings;

@@ -11,6 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import minos.node.cs3700.CourseServer.CourseOptions;
 import minos.node.json.JsonFields;
 import minos.raft.RaftRules;
 import minos.raft.Role;

@@ -2,6 +2,7 @@ package minos.node.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import minos.node.replica.AppliedState.ClusterClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.client.ClientRequest;
 import minos.client.ClientResponse;
 import minos.kv.StateQuery;
+import minos.node.replica.PendingRequests.PendingRequest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -2,6 +2,7 @@ package minos.node.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import minos.node.storage.SegmentManifest.LogTerms;
 import minos.raft.EntryId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

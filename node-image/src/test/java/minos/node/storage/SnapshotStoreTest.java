@@ -16,6 +16,7 @@ import minos.disk.FailingDisk;
 import minos.disk.MemoryDisk;
 import minos.disk.VolatileDisk;
 import minos.node.disk.FolderDisk;
+import minos.node.storage.SnapshotStore.SnapshotWriteException;
 import minos.raft.EntryId;
 import minos.raft.Membership;
 import minos.raft.NodeId;

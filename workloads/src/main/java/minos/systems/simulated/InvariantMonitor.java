@@ -10,7 +10,7 @@ import minos.cluster.Sighting;
 import minos.invariant.LivenessChecker;
 import minos.invariant.PropertyViolationError;
 import minos.invariant.SafetyChecker;
-import minos.invariant.StateMachineModel;
+import minos.invariant.StoreModel.StateMachineModel;
 import minos.invariant.TimingAssumptions;
 import minos.raft.Membership;
 import minos.raft.NodeId;

@@ -15,7 +15,7 @@ import minos.cluster.Sighting;
 import minos.disk.FileRole;
 import minos.invariant.DeviationCounter;
 import minos.invariant.TimingAssumptions;
-import minos.node.storage.StorageFileRoles;
+import minos.node.storage.ServerStorage;
 import minos.raft.Membership;
 import minos.raft.NodeId;
 import minos.raft.RaftCore;
@@ -83,7 +83,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   @Override
   public FileRole roleOf(String file) {
-    return StorageFileRoles.of(file);
+    return ServerStorage.roleOf(file);
   }
 
   @Override

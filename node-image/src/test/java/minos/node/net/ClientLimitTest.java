@@ -1,4 +1,4 @@
-package minos.node;
+package minos.node.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,6 +14,6 @@ class ClientLimitTest {
   @ParameterizedTest
   @CsvSource({"1024, 256", "4096, 2048", "20000, 16384", "1048576, 16384"})
   void leaves_descriptors_for_peers(long descriptors, int clients) {
-    assertEquals(clients, ClientLimit.maxClients(descriptors));
+    assertEquals(clients, ConnectedClients.clientLimit(descriptors));
   }
 }
