@@ -5,7 +5,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,9 +40,7 @@ final class Lineage {
     this.seesFiles = mark > 0 && sight.sees(Kind.WRITTEN, mark);
     this.ambiguousFromNanos =
         run.history().stream()
-            .filter(it ->
-                it.f().equals("cas")
-                    && MissingWrite.shows(MissingWrite.stateSeenBy(it), missing.write()))
+            .filter(it -> it.f().equals("cas") && MissingWrite.saw(it, missing.write()))
             .mapToLong(it -> it.invocation().time())
             .min()
             .orElse(Long.MAX_VALUE);
@@ -206,10 +203,7 @@ final class Lineage {
     if (discard.kind() != Kind.REMOVED && discard.kind() != Kind.TRUNCATED) {
       return false;
     }
-    List<Operation> ofKey =
-        run.history().stream()
-            .filter(it -> Objects.equals(it.key(), missing.write().key()))
-            .toList();
+    List<Operation> ofKey = run.onObjectOf(missing.write()).toList();
     Set<Object> laterValues =
         ofKey.stream()
             .filter(it ->

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -59,12 +58,9 @@ final class LineageFinder {
 
   /** The writes whose values the wrong answer has. */
   private Stream<Operation> shownWrites() {
-    return run.history().stream()
-        .filter(it ->
-            run.hasUniqueValues()
-                && MissingWrite.isWrite(it)
-                && Objects.equals(it.key(), wrong.key())
-                && MissingWrite.shows(MissingWrite.stateSeenBy(wrong), it));
+    return run.onObjectOf(wrong)
+        .filter(
+            it -> run.hasUniqueValues() && MissingWrite.isWrite(it) && MissingWrite.saw(wrong, it));
   }
 
   private Optional<Cause> refusedWrite() {
@@ -73,10 +69,7 @@ final class LineageFinder {
         // A compare-and-set may report a success without ever having found the value.
         .filter(write ->
             run.history().stream()
-                .anyMatch(it ->
-                    it.isOk()
-                        && !it.f().equals("cas")
-                        && MissingWrite.shows(MissingWrite.stateSeenBy(it), write)))
+                .anyMatch(it -> it.isOk() && !it.f().equals("cas") && MissingWrite.saw(it, write)))
         .findFirst()
         .map(write -> {
           addFailure(write);
@@ -122,15 +115,8 @@ final class LineageFinder {
                     .filter(it -> it.nanos() < repeat.nanos())
                     .isPresent())
         .map(repeat -> {
-          steps.add(
-              new Step(
-                  repeat.nanos(),
-                  node,
-                  Station.WRITTEN_AGAIN,
-                  "wrote it to "
-                      + repeat.place()
-                      + " again, after "
-                      + describe(missing.get().write())));
+          String phrase = "wrote it to " + repeat.place() + " again, after ";
+          add(repeat, Station.WRITTEN_AGAIN, phrase + describe(missing.get().write()));
           add(wrong, Station.ANSWERED, "answered with it" + role.phrase);
           return following(Cause.Kind.APPLIED_TWICE, older, ofOlder);
         });
@@ -147,19 +133,17 @@ final class LineageFinder {
     return lineage
         .repeatAt(MissingWrite.nodeOf(wrong))
         .map(repeat -> {
-          String phrase = "wrote it to " + repeat.place() + " again";
-          steps.add(new Step(repeat.nanos(), repeat.node(), Station.WRITTEN_AGAIN, phrase));
+          add(repeat, Station.WRITTEN_AGAIN, "wrote it to " + repeat.place() + " again");
           add(wrong, Station.ANSWERED, "answered with it again" + role.phrase);
           return following(Cause.Kind.APPLIED_TWICE, enqueue, lineage);
         });
   }
 
   private boolean wasTakenBefore(Operation enqueue) {
-    return run.history().stream()
-        .filter(it -> it.isOk() && !it.equals(wrong) && Objects.equals(it.key(), wrong.key()))
-        .anyMatch(it ->
-            MissingWrite.end(it) <= MissingWrite.end(wrong)
-                && MissingWrite.shows(MissingWrite.stateSeenBy(it), enqueue));
+    return run.onObjectOf(wrong)
+        .filter(it -> it.isOk() && !it.equals(wrong))
+        .anyMatch(
+            it -> MissingWrite.end(it) <= MissingWrite.end(wrong) && MissingWrite.saw(it, enqueue));
   }
 
   private Cause overtakenCas(OvertakenCas found) {
@@ -210,12 +194,10 @@ final class LineageFinder {
     }
     if (kind == Cause.Kind.SKIPPED) {
       MarkSighting later = cause.receiptAfterGap().orElseThrow();
-      steps.add(
-          new Step(
-              later.nanos(),
-              later.node(),
-              Station.SKIPPED,
-              "received the later value %d from %s".formatted(later.mark(), later.place())));
+      add(
+          later,
+          Station.SKIPPED,
+          "received the later value %d from %s".formatted(later.mark(), later.place()));
     }
     cause.relevantElection().ifPresent(this::addElection);
     add(
@@ -296,6 +278,10 @@ final class LineageFinder {
             MissingWrite.end(operation), node.isEmpty() ? "the store" : node, station, phrase));
   }
 
+  private void add(MarkSighting sighting, Station station, String phrase) {
+    steps.add(new Step(sighting.nanos(), sighting.node(), station, phrase));
+  }
+
   private static String describeDiscard(MarkSighting discard) {
     return Map.of(
             Kind.LOST_POWER,
@@ -326,9 +312,7 @@ final class LineageFinder {
       if (lineage.gotFromClient(node) && (lineage.seesLinks() || lineage.seesFiles())) {
         steps.add(new Step(write.invocation().time(), node, Station.RECEIVED, Cause.CLIENT));
       } else {
-        lineage
-            .certain(Kind.RECEIVED, node)
-            .ifPresent(it -> steps.add(new Step(it.nanos(), node, Station.RECEIVED, it.place())));
+        lineage.certain(Kind.RECEIVED, node).ifPresent(it -> add(it, Station.RECEIVED, it.place()));
       }
       addFileStep(lineage, node, Kind.WRITTEN, Station.WRITTEN);
       addFileStep(lineage, node, Kind.SYNCED, Station.SYNCED);
@@ -340,7 +324,7 @@ final class LineageFinder {
     lineage
         .certain(kind, node)
         .filter(any -> kind != Kind.SYNCED || !lineage.mayHaveSyncedUnseen(node))
-        .ifPresent(it -> steps.add(new Step(it.nanos(), node, station, it.place())));
+        .ifPresent(it -> add(it, station, it.place()));
     if (lineage.lacksInFiles(kind, node)) {
       unseen.add(new Step(MissingWrite.end(wrong), node, station, ""));
     }

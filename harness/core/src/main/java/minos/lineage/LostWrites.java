@@ -2,7 +2,6 @@ package minos.lineage;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,8 +32,7 @@ final class LostWrites {
 
   /** Ballast is not in the history, so its counterexample has its final reads. */
   static boolean isLost(Operation write, Counterexample counterexample, RunFacts run) {
-    List<Operation> ofObject =
-        run.history().stream().filter(it -> Objects.equals(it.key(), write.key())).toList();
+    List<Operation> ofObject = run.onObjectOf(write).toList();
     boolean isBallast = ofObject.isEmpty();
     return (isBallast || run.hasUniqueValues())
         && !new ObjectChanges(isBallast ? counterexample.core() : ofObject)

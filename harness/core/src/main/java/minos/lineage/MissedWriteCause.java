@@ -79,11 +79,10 @@ record MissedWriteCause(
   private boolean mayShowUnseenCas() {
     return !lineage.seesLinks()
         && !lineage.seesFiles()
-        && run.history().stream()
-            .filter(it -> it.f().equals("cas") && Objects.equals(it.key(), wrong.key()))
-            .anyMatch(it ->
-                MissingWrite.end(it) > missing.startNanos()
-                    && MissingWrite.shows(MissingWrite.stateSeenBy(wrong), it));
+        && run.onObjectOf(wrong)
+            .filter(it -> it.f().equals("cas"))
+            .anyMatch(
+                it -> MissingWrite.end(it) > missing.startNanos() && MissingWrite.saw(wrong, it));
   }
 
   private boolean wasAckedByReplacedLeader() {
@@ -163,12 +162,9 @@ record MissedWriteCause(
   }
 
   private Stream<Operation> laterReads() {
-    return run.history().stream()
-        .filter(it ->
-            it.isOk()
-                && !MissingWrite.isWrite(it)
-                && Objects.equals(it.key(), wrong.key())
-                && it.invocation().time() > missing.promisedNanos());
+    return run.onObjectOf(wrong)
+        .filter(it -> it.isOk() && !MissingWrite.isWrite(it))
+        .filter(it -> it.invocation().time() > missing.promisedNanos());
   }
 
   boolean isSeenLater() {

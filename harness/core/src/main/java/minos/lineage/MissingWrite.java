@@ -29,7 +29,7 @@ record MissingWrite(Operation write, Operation promise) {
     // An answer took effect after its request, and after the request of each change that it shows.
     long effectFrom =
         counterexample.core().stream()
-            .filter(it -> isWrite(it) && shows(stateSeenBy(wrong), it))
+            .filter(it -> isWrite(it) && saw(wrong, it))
             .mapToLong(it -> it.invocation().time())
             .filter(start -> wrong.result() instanceof Collection<?> && start <= end(wrong))
             .reduce(wrong.invocation().time(), Math::max);
@@ -64,7 +64,7 @@ record MissingWrite(Operation write, Operation promise) {
                             .map(it ->
                                 new MissingWrite(
                                     it, it.isOk() && end(it) < end(read) ? it : read))))
-            .filter(it -> !shows(stateSeenBy(wrong), it.write()) && end(it.promise()) > sourceStart)
+            .filter(it -> !saw(wrong, it.write()) && end(it.promise()) > sourceStart)
             .distinct()
             .toList();
     boolean isAnyMissing =
@@ -95,8 +95,7 @@ record MissingWrite(Operation write, Operation promise) {
     // A dequeue with an unknown outcome may have taken the oldest ones, so the newest is followed.
     return earlier.stream()
         .filter(it -> it.f().equals("enqueue") && end(it) <= aheadUntil)
-        .filter(enqueue ->
-            ofQueue.stream().noneMatch(it -> it.isOk() && shows(stateSeenBy(it), enqueue)))
+        .filter(enqueue -> ofQueue.stream().noneMatch(it -> it.isOk() && saw(it, enqueue)))
         .max(Comparator.comparingLong(MissingWrite::end))
         .map(it -> new MissingWrite(it, it));
   }
@@ -118,6 +117,11 @@ record MissingWrite(Operation write, Operation promise) {
     return OperationEffect.of(operation.f(), operation.invocation().value()).reads()
         ? operation.result()
         : null;
+  }
+
+  /** Whether an operation found, or expected, the value of a write. */
+  static boolean saw(Operation operation, Operation write) {
+    return shows(stateSeenBy(operation), write);
   }
 
   static boolean shows(@Nullable Object state, Operation write) {

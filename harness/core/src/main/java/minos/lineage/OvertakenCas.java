@@ -31,8 +31,7 @@ record OvertakenCas(Operation expected, Operation between, Operation cas, String
     for (Operation cas : writes) {
       Optional<OvertakenCas> found =
           writes.stream()
-              .filter(it ->
-                  cas.f().equals("cas") && MissingWrite.shows(MissingWrite.stateSeenBy(cas), it))
+              .filter(it -> cas.f().equals("cas") && MissingWrite.saw(cas, it))
               // After a fault, the write in between may simply have been lost.
               .filter(it ->
                   run.faultsDuring(it.invocation().time(), MissingWrite.end(cas))

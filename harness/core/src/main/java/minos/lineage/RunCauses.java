@@ -228,8 +228,7 @@ public final class RunCauses {
     return MissingWrite.in(counterexample, run.history())
         .filter(missing ->
             run.history().stream()
-                .noneMatch(it ->
-                    it.isOk() && MissingWrite.shows(MissingWrite.stateSeenBy(it), missing.write())))
+                .noneMatch(it -> it.isOk() && MissingWrite.saw(it, missing.write())))
         .isPresent();
   }
 

@@ -51,6 +51,11 @@ public record RunFacts(
         : OptionalInt.empty();
   }
 
+  /** The operations on the same object as this one, which is among them unless it is ballast. */
+  Stream<Operation> onObjectOf(Operation operation) {
+    return history.stream().filter(it -> Objects.equals(it.key(), operation.key()));
+  }
+
   /** The proven faults that were active at some time in a period. */
   Stream<FaultRecord> faultsDuring(long from, long to) {
     return faults.stream()
