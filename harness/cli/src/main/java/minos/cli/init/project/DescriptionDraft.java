@@ -7,10 +7,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
 import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
@@ -168,5 +176,117 @@ public final class DescriptionDraft {
     text.line("write:", OPEN_QUESTION_PREFIX + "which request writes one?");
     text.line("  http: PUT http://{address}:{client}/{key}");
     text.line("  body: '{value}'");
+  }
+
+  /**
+   * The cluster that the compose file of a project starts.
+   *
+   * @param groups the groups of services; at least one is a target of faults
+   * @param ignoredSettings the compose settings that Minos does not apply
+   */
+  private record ComposeCluster(
+      String file, List<ServiceGroup> groups, List<String> ignoredSettings) {
+
+    /**
+     * Reads the first compose file of a folder; empty if there is none, or if it starts no server.
+     */
+    static Optional<ComposeCluster> readFrom(Path folder)
+        throws IOException, MalformedYamlException {
+      for (String name : ComposeFile.STANDARD_FILE_NAMES) {
+        if (Files.isRegularFile(folder.resolve(name))) {
+          ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
+          List<String> ignoredSettings =
+              compose.ignoredFeatures(compose.startedServices(/* extraProfiles= */ List.of()));
+          List<ServiceGroup> groups = ServiceGroup.of(compose);
+          return groups.stream().anyMatch(ServiceGroup::isFaultTarget)
+              ? Optional.of(new ComposeCluster(name, groups, ignoredSettings))
+              : Optional.empty();
+        }
+      }
+      return Optional.empty();
+    }
+
+    /** The group that clients most likely talk to: by kind (gateways first), then the largest. */
+    ServiceGroup clientFacingGroup() {
+      return Collections.min(
+          groups,
+          Comparator.comparing(ServiceGroup::kind)
+              .thenComparingInt(group -> -group.containerCount()));
+    }
+
+    boolean hasSeveralServers() {
+      int serverCount =
+          groups.stream()
+              .filter(ServiceGroup::isFaultTarget)
+              .mapToInt(ServiceGroup::containerCount)
+              .sum();
+      return serverCount > 1;
+    }
+  }
+
+  /**
+   * Server facts extracted from a Dockerfile's last stage.
+   *
+   * @param ports the exposed TCP ports
+   * @param hasVolume whether there is a VOLUME
+   * @param startsServer whether there is a CMD or ENTRYPOINT
+   */
+  private record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
+    static final String FILE_NAME = "Dockerfile";
+
+    private static final Pattern INSTRUCTION =
+        Pattern.compile("\\s*(?<keyword>[A-Za-z]+)\\s+(?<arguments>.*)");
+
+    /** Matches {@code $PORT} or {@code ${PORT:-8080}}; the groups are the name and the default. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");
+
+    static DockerfileFacts of(String dockerfile) {
+      List<String> ports = new ArrayList<>();
+      boolean hasVolume = false;
+      boolean startsServer = false;
+      for (String line : dockerfile.lines().toList()) {
+        Matcher instruction = INSTRUCTION.matcher(line);
+        if (!instruction.matches()) {
+          continue;
+        }
+
+        switch (instruction.group("keyword").toUpperCase(Locale.ROOT)) {
+          case "FROM" -> {
+            ports.clear();
+            hasVolume = false;
+            startsServer = false;
+          }
+          case "EXPOSE" -> ports.addAll(tcpPorts(instruction.group("arguments"), dockerfile));
+          case "VOLUME" -> hasVolume = true;
+          case "CMD", "ENTRYPOINT" -> startsServer = true;
+          default -> {}
+        }
+      }
+      return new DockerfileFacts(List.copyOf(ports), hasVolume, startsServer);
+    }
+
+    /** Returns the TCP port numbers in a string such as {@code 8080/tcp ${PORT}}. */
+    private static List<String> tcpPorts(String exposeArguments, String dockerfile) {
+      return List.of(exposeArguments.split("\\s+")).stream()
+          .filter(word -> !word.endsWith("/udp"))
+          .map(word -> expandVariable(word.replace("/tcp", ""), dockerfile))
+          .filter(word -> word.matches("\\d{1,5}"))
+          .toList();
+    }
+
+    /** Expands a variable reference using ENV or ARG; returns other tokens unchanged. */
+    private static String expandVariable(String word, String dockerfile) {
+      Matcher variable = VARIABLE.matcher(word);
+      if (!variable.matches()) {
+        return word;
+      }
+      // Matches ENV PORT=8080 or ARG PORT="8080".
+      Matcher definition =
+          Pattern.compile("(?m)^\\s*(?:ENV|ARG)\\s.*?\\b" + variable.group(1) + "[= ]\"?(\\d+)")
+              .matcher(dockerfile);
+      // Without a default this is "null", which the caller drops like any other non-number.
+      String defaultValue = String.valueOf(variable.group(2));
+      return definition.find() ? definition.group(1) : defaultValue;
+    }
   }
 }

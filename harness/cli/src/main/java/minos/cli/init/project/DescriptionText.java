@@ -39,6 +39,11 @@ public final class DescriptionText {
     line(line + " ".repeat(Math.max(1, COMMENT_COLUMN - line.length())) + "# " + comment);
   }
 
+  /** Adds a line that has only a question for the user. */
+  public void question(String indent, String question) {
+    line(indent + "# " + OPEN_QUESTION_PREFIX + question);
+  }
+
   /** Adds the body and the headers of a request, unless they are empty. */
   public void bodyAndHeaders(String indent, String body, List<String> headers) {
     if (!body.isEmpty()) {

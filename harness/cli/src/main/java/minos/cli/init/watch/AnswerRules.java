@@ -106,9 +106,10 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
       text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
     }
     if (refusalLooksAbsent) {
-      text.line(
-          "  # %sdo followers serve reads? For a key that exists, one %s; a run counts that as a stale read"
-              .formatted(OPEN_QUESTION_PREFIX, refusal.orElseThrow()));
+      text.question(
+          "  ",
+          "do followers serve reads? For a key that exists, one %s; a run counts that as a stale read"
+              .formatted(refusal.orElseThrow()));
     } else {
       refusal
           .flatMap(it -> distinguishingRule(it, List.of(valueAnswer, absentAnswer)))
@@ -124,10 +125,9 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   void describeWrite(List<Answer> appliedWrites, List<Answer> refusedWrites) {
     request.writeTo(text, /* indent= */ "  ", "{address}:{client}");
     if (request instanceof ClientCommand) {
-      text.line(
-          "  # "
-              + OPEN_QUESTION_PREFIX
-              + "does this client retry? A write that it sends twice makes a correct store look"
+      text.question(
+          "  ",
+          "does this client retry? A write that it sends twice makes a correct store look"
               + " wrong, so turn its retries off");
     }
     Answer success = appliedWrites.getFirst();
@@ -211,10 +211,9 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     boolean isValueOnOwnLine =
         valueAnswer.text().lines().anyMatch(line -> line.strip().equals(PROBE_VALUE));
     if (pointer.isEmpty() && isValueOnOwnLine) {
-      text.line(
-          "  # "
-              + OPEN_QUESTION_PREFIX
-              + "can it print only the value? Turn off its log, which would count as a part of the"
+      text.question(
+          "  ",
+          "can it print only the value? Turn off its log, which would count as a part of the"
               + " value");
     } else if (pointer.isEmpty() && valueContext.find()) {
       text.line(

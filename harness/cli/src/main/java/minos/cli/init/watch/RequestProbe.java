@@ -1,7 +1,5 @@
 package minos.cli.init.watch;
 
-import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,10 +140,9 @@ final class RequestProbe {
     new AnswerRules(write, text).describeWrite(appliedWrites, refusedWrites);
     boolean idIsSequenceNumber = write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*");
     if (idIsSequenceNumber) {
-      text.line(
-          "  # "
-              + OPEN_QUESTION_PREFIX
-              + "may numbers arrive out of order? If the store drops lower ones, put {request-id}"
+      text.question(
+          "  ",
+          "may numbers arrive out of order? If the store drops lower ones, put {request-id}"
               + " in the place of the client's name");
     }
     if (cas.isPresent()) {

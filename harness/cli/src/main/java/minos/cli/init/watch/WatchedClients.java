@@ -45,18 +45,14 @@ record WatchedClients(
           examplePort.orElse(listeningPorts.getFirst()),
           /* needsFixedPorts= */ examplePort.isEmpty());
     }
-    return listeningPorts.stream()
-        .map(port ->
-            new WatchedClients(
-                examples, KnownProtocol.detectAt(port), port, /* needsFixedPorts= */ false))
-        .filter(it -> it.protocol().isPresent())
-        .findFirst()
-        .orElse(
-            new WatchedClients(
-                examples,
-                /* protocol= */ Optional.empty(),
-                listeningPorts.getFirst(),
-                /* needsFixedPorts= */ false));
+    for (int port : listeningPorts) {
+      Optional<KnownProtocol> protocol = KnownProtocol.detectAt(port);
+      if (protocol.isPresent()) {
+        return new WatchedClients(examples, protocol, port, /* needsFixedPorts= */ false);
+      }
+    }
+    return new WatchedClients(
+        examples, Optional.empty(), listeningPorts.getFirst(), /* needsFixedPorts= */ false);
   }
 
   /** Whether the example write or read goes to this server. */
@@ -92,10 +88,9 @@ record WatchedClients(
       text.line("proto: " + JsonTrees.toTree(protoFiles));
     }
     if (needsFixedPorts) {
-      text.line(
-          "# "
-              + DescriptionText.OPEN_QUESTION_PREFIX
-              + "can the client be told its server? Without {address}:{client} in its command, some"
+      text.question(
+          "",
+          "can the client be told its server? Without {address}:{client} in its command, some"
               + " nodes may never be asked");
     }
     Optional<TlsSettings> tls = Optional.empty();

@@ -1,6 +1,5 @@
 package minos.cli.init.watch;
 
-import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 import static minos.cli.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
@@ -64,9 +63,10 @@ public final class WatchedDescription {
     allServers.stream()
         .filter(it -> !servers.contains(it))
         .forEach(it ->
-            text.line(
-                "# %sdoes this need a role of its own? %s, ports %s"
-                    .formatted(OPEN_QUESTION_PREFIX, it.commandLine().getFirst(), it.ports())));
+            text.question(
+                "",
+                "does this need a role of its own? %s, ports %s"
+                    .formatted(it.commandLine().getFirst(), it.ports())));
     this.roles = new WatchedRoles(servers, servers.stream().filter(clients::sendsTo).toList());
     this.ports = WatchedPorts.of(servers, targetServer.ports().indexOf(clientPort));
     this.placeholders = new PlaceholderFinder(ports.byServer());
@@ -110,9 +110,9 @@ public final class WatchedDescription {
       WatchedDescription description =
           new WatchedDescription(project, allServers, clients, startTime);
       nonListening.forEach(name ->
-          description.text.line(
-              "# %sis a server missing? A process of %s has never listened on a port"
-                  .formatted(OPEN_QUESTION_PREFIX, name)));
+          description.text.question(
+              "",
+              "is a server missing? A process of %s has never listened on a port".formatted(name)));
       Instant firstWriteTime = requests.isEmpty() ? startTime : WallClock.now();
       String clientSection = clients.probeAndDescribe(project, cluster, description.clientPorts());
       WatchedFiles files =
@@ -227,7 +227,7 @@ public final class WatchedDescription {
         clientNeedsFixedPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
     roles.describe(text, commandVariants, placeholders.memberTemplate().isPresent());
     ServerCommand.openQuestions(String.join(" ", commandVariants), project, startTime)
-        .forEach(question -> text.line("# " + OPEN_QUESTION_PREFIX + question));
+        .forEach(question -> text.question("", question));
     // Given no configuration, describe() keeps the observed port numbers.
     ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }

@@ -1,7 +1,5 @@
 package minos.cli.init.watch;
 
-import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +97,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
         String question =
             "how do the servers learn the ports %s? Pass {%s} to them"
                 .formatted(portsNamed(name), name);
-        text.line("# " + OPEN_QUESTION_PREFIX + question);
+        text.question("", question);
       }
       entries.add(
           "{%s: %s}"
