@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import minos.client.CallOutcome;
 import minos.client.socket.SocketClient;
 import minos.cluster.Capability;
 import minos.cluster.Client;
@@ -15,14 +17,15 @@ import minos.cluster.Members;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.docker.ContainerCluster;
 import minos.docker.Containers;
+import minos.history.Op;
 import minos.host.cluster.HostServers;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
 import minos.secure.Credentials;
 import minos.ssh.Machines;
+import minos.systems.kv.KvOperationTranslator;
 import minos.systems.kv.RaftKvMembers;
-import minos.systems.kv.SocketKvClient;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
@@ -140,5 +143,40 @@ final class RaftKvAdapter implements ContainerCluster.Service {
   @Override
   public void close() {
     admin.close();
+  }
+
+  /**
+   * A client of the reference store over sockets; it reports answers on the event loop of the run.
+   *
+   * @param readsAnywhere whether any server answers reads, instead of only the leader
+   */
+  private record SocketKvClient(SocketClient client, boolean readsAnywhere, Time time)
+      implements Client {
+    @Override
+    public void invoke(Op invocation, Consumer<Completion> done) {
+      if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
+        client.setReadServer(new NodeId(node));
+      }
+      send(KvOperationTranslator.of(invocation), done);
+    }
+
+    private void send(KvOperationTranslator translator, Consumer<Completion> done) {
+      client.call(
+          translator.call(readsAnywhere),
+          outcome -> time.after(0, () -> onOutcome(translator, outcome, done)));
+    }
+
+    private void onOutcome(
+        KvOperationTranslator translator, CallOutcome outcome, Consumer<Completion> done) {
+      switch (translator.nextStep(outcome, /* node= */ Optional.empty())) {
+        case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) -> send(next, done);
+        case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);
+      }
+    }
+
+    @Override
+    public void close() {
+      client.close();
+    }
   }
 }

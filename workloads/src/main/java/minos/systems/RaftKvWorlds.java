@@ -40,10 +40,30 @@ import minos.time.Time;
 /** Starts real servers of the reference store: in containers, on machines, or in pods. */
 record RaftKvWorlds(Setup setup, Time time) {
   private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdmin.PORT);
-  private static final String IMAGE_DATA_FOLDER = "/data";
 
-  /** The server's event log. It is outside the data folder, since faults may hit that disk. */
-  private static final String IMAGE_EVENTS_FILE = "/opt/minos/events.jsonl";
+  /**
+   * Where a server finds its program, and keeps its files.
+   *
+   * @param eventsFile the event log; outside the data folder, since faults may hit that disk
+   */
+  private record Layout(List<String> java, String jar, String dataFolder, String eventsFile) {}
+
+  private static final Layout IN_IMAGE =
+      new Layout(
+          List.of(
+              "/opt/java/bin/java",
+              "-Xshare:auto",
+              "-XX:SharedArchiveFile=/opt/minos/minos-node.jsa"),
+          "/opt/minos/minos-node.jar",
+          "/data",
+          "/opt/minos/events.jsonl");
+
+  private static final Layout ON_MACHINE =
+      new Layout(
+          List.of("java"),
+          "minos-node.jar",
+          Machines.DATA_FOLDER + "/store",
+          Machines.DATA_FOLDER + "/events.jsonl");
 
   private static final List<String> JAVA_OPTIONS =
       List.of(
@@ -114,8 +134,8 @@ record RaftKvWorlds(Setup setup, Time time) {
                         : commandInImage(node),
                     /* environment= */ Map.of(),
                     PORTS,
-                    IMAGE_DATA_FOLDER,
-                    List.of(IMAGE_EVENTS_FILE),
+                    IN_IMAGE.dataFolder(),
+                    List.of(IN_IMAGE.eventsFile()),
                     RaftKvWorlds::matchesFileKind,
                     /* diskMegabytes= */ 0,
                     settings))
@@ -134,13 +154,12 @@ record RaftKvWorlds(Setup setup, Time time) {
                         node,
                         image,
                         PORTS,
-                        List.of(IMAGE_DATA_FOLDER),
+                        List.of(IN_IMAGE.dataFolder()),
                         /* hostNames= */ List.of(),
                         /* user= */ "",
                         /* workingFolder= */ ""))
                 .toList(),
-            (node, addresses) ->
-                launchSpec(commandInImage(node), IMAGE_DATA_FOLDER, IMAGE_EVENTS_FILE),
+            (node, addresses) -> launchSpec(IN_IMAGE, commandInImage(node)),
             time,
             setup.progress()));
   }
@@ -159,23 +178,10 @@ record RaftKvWorlds(Setup setup, Time time) {
           setup.nodes(),
           /* refusesRoot= */ false,
           setup.progress());
-      String eventsFile = Machines.DATA_FOLDER + "/events.jsonl";
-      String dataFolder = Machines.DATA_FOLDER + "/store";
       for (String node : setup.nodes()) {
         machines.requireFreePorts(node, PORTS);
-        machines.configure(
-            node,
-            launchSpec(
-                command(
-                    List.of("java"),
-                    "minos-node.jar",
-                    node,
-                    other -> peerAddress(machines, other),
-                    dataFolder,
-                    eventsFile),
-                dataFolder,
-                eventsFile),
-            /* refusesRoot= */ false);
+        List<String> command = command(ON_MACHINE, node, other -> peerAddress(machines, other));
+        machines.configure(node, launchSpec(ON_MACHINE, command), /* refusesRoot= */ false);
       }
     } catch (FaultNotInjected | IOException e) {
       machines.close();
@@ -213,15 +219,14 @@ record RaftKvWorlds(Setup setup, Time time) {
         setup.progress());
   }
 
-  private static ServerLaunch launchSpec(
-      List<String> command, String dataFolder, String eventsFile) {
+  private static ServerLaunch launchSpec(Layout layout, List<String> command) {
     return new ServerLaunch(
         /* prelude= */ "",
         command,
         /* environment= */ Map.of(),
         /* files= */ List.of(),
-        Path.of(dataFolder),
-        List.of(new FileGlob(eventsFile)),
+        Path.of(layout.dataFolder()),
+        List.of(new FileGlob(layout.eventsFile())),
         RaftKvWorlds::matchesFileKind);
   }
 
@@ -233,47 +238,21 @@ record RaftKvWorlds(Setup setup, Time time) {
   }
 
   private List<String> commandInImage(String node) {
-    return command(
-        List.of(
-            "/opt/java/bin/java",
-            "-Xshare:auto",
-            "-XX:SharedArchiveFile=/opt/minos/minos-node.jsa"),
-        "/opt/minos/minos-node.jar",
-        node,
-        other -> other + ":" + RaftKvAdapter.PORT,
-        IMAGE_DATA_FOLDER,
-        IMAGE_EVENTS_FILE);
+    return command(IN_IMAGE, node, other -> other + ":" + RaftKvAdapter.PORT);
   }
 
-  private List<String> command(
-      List<String> java,
-      String jar,
-      String node,
-      UnaryOperator<String> address,
-      String dataFolder,
-      String eventsFile) {
+  private List<String> command(Layout layout, String node, UnaryOperator<String> address) {
     String peers =
         setup.nodes().stream()
             .map(each -> each + "=" + address.apply(each))
             .collect(Collectors.joining(","));
-    List<String> arguments = new ArrayList<>(java);
+    List<String> arguments = new ArrayList<>(layout.java());
     arguments.addAll(JAVA_OPTIONS);
+    arguments.addAll(List.of("-jar", layout.jar(), "--id", node, "--peers", peers));
     arguments.addAll(
-        List.of(
-            "-jar",
-            jar,
-            "--id",
-            node,
-            "--peers",
-            peers,
-            "--data",
-            dataFolder,
-            "--admin",
-            "0.0.0.0:" + RaftKvAdmin.PORT,
-            "--events",
-            eventsFile,
-            "--seed",
-            String.valueOf(setup.seed())));
+        List.of("--data", layout.dataFolder(), "--admin", "0.0.0.0:" + RaftKvAdmin.PORT));
+    arguments.addAll(
+        List.of("--events", layout.eventsFile(), "--seed", String.valueOf(setup.seed())));
     setup.deployment().flaws().forEach(flaw -> arguments.addAll(List.of("--flaw", flaw)));
     arguments.addAll(faultOptions(setup));
     return arguments;

@@ -119,10 +119,17 @@ final class SimulatedGate {
     Time time = run.newEventLoop();
     SystemUnderTest.Setup setup =
         run.setup("gate", /* keep= */ false, /* checksInvariants= */ false);
+    SimulatedKvSettings usual = SimulatedKvSettings.DEFAULT;
     SimulatedKvSettings settings =
-        SimulatedKvSettings.DEFAULT
-            .withLeases(true)
-            .withTimeouts(isSlow ? SLOW : RaftTimeouts.DEFAULT);
+        new SimulatedKvSettings(
+            /* leases= */ true,
+            usual.segmentBytes(),
+            usual.batchBytes(),
+            usual.compaction(),
+            usual.sessionExpirySpeedup(),
+            usual.slowToApply(),
+            usual.serverTimeout(),
+            isSlow ? SLOW : RaftTimeouts.DEFAULT);
     LinearizabilityMonitor monitor = LinearizabilityMonitor.ofRun((Linearizability) run.checker());
     try (Cluster cluster =
         SimCluster.start(

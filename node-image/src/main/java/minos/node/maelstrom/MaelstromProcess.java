@@ -13,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minos.node.json.JsonFields;
+import minos.node.maelstrom.MaelstromNode.MaelstromReply;
 import minos.node.memory.InMemoryServerOptions;
 import minos.raft.NodeId;
 import minos.raft.RaftConfig;

@@ -20,6 +20,8 @@ record LogRecovery(
   /** Name of the log's only file before version 0.2. */
   private static final String LEGACY_FILE = "raft.log";
 
+  private static final int CHUNK_BYTES = 1 << 20;
+
   /**
    * The recovered log.
    *
@@ -139,15 +141,14 @@ record LogRecovery(
       throws IOException {
     LogReader.ScanResult scan =
         new LogReader(disk, voteFile.latestSlot(), settings.rules()).read(segmentNames);
-    DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, voteFile);
     if (scan.damage().isPresent()) {
       if (settings.rules().endsBeforeBadRecord(/* maybeAcked= */ true)) {
-        discardDamage(scan, segmentNames, quarantine); // only a planted bug does this
+        discardDamage(scan, segmentNames); // only a planted bug does this
       } else {
-        quarantineDamage(scan, segmentNames, voteFile, quarantine);
+        quarantineDamage(scan, segmentNames, voteFile);
       }
     } else if (scan.hasBytesAfterIntactPart()) {
-      clearTornTail(scan, quarantine);
+      clearTornTail(scan);
     }
     if (scan.headers().isEmpty()) {
       return createFirstSegment(voteFile, firstHeader(voteFile.latestSlot()));
@@ -163,10 +164,7 @@ record LogRecovery(
   }
 
   private void quarantineDamage(
-      LogReader.ScanResult scan,
-      SortedMap<Long, String> segmentNames,
-      TermAndVoteFile voteFile,
-      DamagedLogQuarantine quarantine)
+      LogReader.ScanResult scan, SortedMap<Long, String> segmentNames, TermAndVoteFile voteFile)
       throws IOException {
     LogCorruptedException damage = scan.damage().orElseThrow();
     boolean isLogStartKnown =
@@ -174,7 +172,7 @@ record LogRecovery(
     if (!settings.hasPeers() || !isLogStartKnown) {
       throw damage;
     }
-    String prefix = quarantine.quarantine(scan, segmentNames);
+    String prefix = quarantine(scan, segmentNames, voteFile);
     logger.accept(
         damage.description()
             + "; renamed to "
@@ -185,89 +183,81 @@ record LogRecovery(
             + " a leader of a later term");
   }
 
-  private void discardDamage(
-      LogReader.ScanResult scan,
-      SortedMap<Long, String> segmentNames,
-      DamagedLogQuarantine quarantine)
+  private void discardDamage(LogReader.ScanResult scan, SortedMap<Long, String> segmentNames)
       throws IOException {
     long lastSegment = scan.lastReadableSegment();
     for (String name : segmentNames.tailMap(lastSegment + 1).values()) {
       disk.delete(name);
     }
     if (lastSegment > 0) {
-      quarantine.zeroRange(LogSegments.fileName(lastSegment), scan.intactEnd(), scan.nonZeroEnd());
+      zeroRange(LogSegments.fileName(lastSegment), scan.intactEnd(), scan.nonZeroEnd());
     }
   }
 
-  private void clearTornTail(LogReader.ScanResult scan, DamagedLogQuarantine quarantine)
-      throws IOException {
+  private void clearTornTail(LogReader.ScanResult scan) throws IOException {
     String name = LogSegments.fileName(scan.headers().getLast().number());
     logger.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
             .formatted(name, scan.intactEnd(), scan.nonZeroEnd()));
     if (settings.rules().clearsTornWrites()) {
-      quarantine.zeroRange(name, scan.intactEnd(), scan.nonZeroEnd());
+      zeroRange(name, scan.intactEnd(), scan.nonZeroEnd());
     }
   }
 
   /**
    * Moves the damaged part of a log aside, so that the server can continue with the rest. The lost
-   * entries may have been acknowledged, so this class first writes a damage marker, which holds the
+   * entries may have been acknowledged, so this first writes a damage marker, which holds the
    * current term, to the {@link TermAndVoteFile}. The marker keeps the server from voting until it
-   * has these entries again; see {@link minos.raft.StorageRules#mayVoteWith}. This class also
-   * increments the term. That deposes the current leader, which might still count on this server's
-   * copy of those entries.
+   * has these entries again; see {@link minos.raft.StorageRules#mayVoteWith}. This also increments
+   * the term. That deposes the current leader, which might still count on this server's copy of
+   * those entries.
    *
    * <p>If power fails midway, the next start finds the damage again or treats it as a torn write.
    * The marker survives either way.
+   *
+   * @return the prefix of the new names of the damaged files
    */
-  private record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
-    private static final int CHUNK_BYTES = 1 << 20;
-
-    /**
-     * Quarantines everything after the intact part of the log.
-     *
-     * @return the prefix of the new names of the damaged files
-     */
-    String quarantine(LogReader.ScanResult scanResult, SortedMap<Long, String> segmentNames)
-        throws IOException {
-      long lastReadableSegment = scanResult.lastReadableSegment();
-      long firstSegment = voteFile.latestSlot().extent().firstSegment();
-      var intactLog =
-          new TermAndVoteFile.Extent(
-              firstSegment, lastReadableSegment, scanResult.rebuilder().batchCount());
-      String prefix = voteFile.recordDamage(intactLog);
-      for (String name : segmentNames.tailMap(lastReadableSegment + 1).reversed().values()) {
-        disk.rename(name, prefix + name);
-        disk.fsyncFolder();
-      }
-      if (lastReadableSegment > 0 && scanResult.hasBytesAfterIntactPart()) {
-        String name = LogSegments.fileName(lastReadableSegment);
-        copy(name, prefix + name);
-        zeroRange(name, scanResult.intactEnd(), scanResult.nonZeroEnd());
-      }
-      return prefix;
-    }
-
-    private void copy(String from, String to) throws IOException {
-      try (Disk.File source = disk.open(from);
-          Disk.File target = disk.open(to)) {
-        for (long at = 0; at < source.size(); at += CHUNK_BYTES) {
-          target.write(at, source.read(at, (int) Math.min(CHUNK_BYTES, source.size() - at)));
-        }
-        target.fsync();
-      }
+  private String quarantine(
+      LogReader.ScanResult scanResult,
+      SortedMap<Long, String> segmentNames,
+      TermAndVoteFile voteFile)
+      throws IOException {
+    long lastReadableSegment = scanResult.lastReadableSegment();
+    long firstSegment = voteFile.latestSlot().extent().firstSegment();
+    var intactLog =
+        new TermAndVoteFile.Extent(
+            firstSegment, lastReadableSegment, scanResult.rebuilder().batchCount());
+    String prefix = voteFile.recordDamage(intactLog);
+    for (String name : segmentNames.tailMap(lastReadableSegment + 1).reversed().values()) {
+      disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
+    if (lastReadableSegment > 0 && scanResult.hasBytesAfterIntactPart()) {
+      String name = LogSegments.fileName(lastReadableSegment);
+      copy(name, prefix + name);
+      zeroRange(name, scanResult.intactEnd(), scanResult.nonZeroEnd());
+    }
+    return prefix;
+  }
 
-    /** Overwrites a part of a segment with zeros, durably. */
-    void zeroRange(String name, long from, long to) throws IOException {
-      try (Disk.File file = disk.open(name)) {
-        for (long at = from; at < to; at += CHUNK_BYTES) {
-          file.write(at, new byte[(int) Math.min(CHUNK_BYTES, to - at)]);
-        }
-        file.fsync();
+  private void copy(String from, String to) throws IOException {
+    try (Disk.File source = disk.open(from);
+        Disk.File target = disk.open(to)) {
+      for (long at = 0; at < source.size(); at += CHUNK_BYTES) {
+        target.write(at, source.read(at, (int) Math.min(CHUNK_BYTES, source.size() - at)));
       }
+      target.fsync();
+    }
+    disk.fsyncFolder();
+  }
+
+  /** Overwrites a part of a segment with zeros, durably. */
+  private void zeroRange(String name, long from, long to) throws IOException {
+    try (Disk.File file = disk.open(name)) {
+      for (long at = from; at < to; at += CHUNK_BYTES) {
+        file.write(at, new byte[(int) Math.min(CHUNK_BYTES, to - at)]);
+      }
+      file.fsync();
     }
   }
 }

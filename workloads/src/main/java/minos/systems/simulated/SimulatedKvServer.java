@@ -31,6 +31,7 @@ import minos.sim.SimAlarm;
 import minos.sim.SimDiskThread;
 import minos.sim.SimProgram;
 import minos.sim.SimProgramEnvironment;
+import minos.systems.simulated.InvariantMonitor.MonitoredServer;
 import minos.wire.MessageCodec;
 
 /**

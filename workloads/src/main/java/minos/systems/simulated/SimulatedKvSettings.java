@@ -120,18 +120,6 @@ public record SimulatedKvSettings(
         timeouts);
   }
 
-  public SimulatedKvSettings withTimeouts(RaftTimeouts others) {
-    return new SimulatedKvSettings(
-        leases,
-        segmentBytes,
-        batchBytes,
-        compaction,
-        sessionExpirySpeedup,
-        slowToApply,
-        serverTimeout,
-        others);
-  }
-
   RaftConfig raftConfig(NodeId self, List<NodeId> servers, long incarnation, long seed) {
     // The window limits the unacknowledged entries of one follower.
     int windowBytes = Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, MIB);
