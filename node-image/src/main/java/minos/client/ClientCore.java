@@ -214,24 +214,22 @@ public final class ClientCore {
       }
       case ClientResponse.Declined(long id, String why) ->
           finish(pending, failureOutcome(pending.mayHaveChangedState(), why));
-      case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
-        pending.recordFailure("no leader accepted the request");
-        unfinished.enqueue(pending);
-        routing.failOverFrom(from, pending, leader, nowNanos);
-      }
-      case ClientResponse.NoSpace(long id) -> {
-        pending.recordFailure("the leader's disk is full");
-        unfinished.enqueue(pending);
-        routing.failOverFrom(from, pending, /* leader= */ Optional.empty(), nowNanos);
-      }
+      case ClientResponse.Rejected(long id, Optional<NodeId> leader) ->
+          retry(pending, from, leader, "no leader accepted the request");
+      case ClientResponse.NoSpace(long id) ->
+          retry(pending, from, /* leader= */ Optional.empty(), "the leader's disk is full");
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
-        pending.recordFailure("the leader lost its leadership");
-        unfinished.enqueue(pending);
-        routing.failOverFrom(from, pending, leader, nowNanos);
+        retry(pending, from, leader, "the leader lost its leadership");
         finishIfNotRetryable(pending);
       }
     }
+  }
+
+  private void retry(PendingCall pending, NodeId from, Optional<NodeId> leader, String why) {
+    pending.recordFailure(why);
+    unfinished.enqueue(pending);
+    routing.failOverFrom(from, pending, leader, nowNanos);
   }
 
   private void onReply(PendingCall pending, Reply reply) {

@@ -19,7 +19,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
     Message reply =
         new Message.AppendReply(
             server.term(), /* matched= */ false, server.log().lastIndex(), /* round= */ 0);
-    server.emit(new Effect.Send(from, reply, /* afterWrite= */ 0));
+    server.send(from, reply);
   }
 
   /**

@@ -235,11 +235,7 @@ final class LeaderElection {
         !rules.isStale(request.term(), server.term())
             && server.mayVote()
             && rules.isUpToDate(request.lastEntry(), server.log().last());
-    server.emit(
-        new Effect.Send(
-            candidate,
-            new Message.PreVoteReply(server.term(), granted),
-            /* afterWrite= */ NO_WRITE));
+    server.send(candidate, new Message.PreVoteReply(server.term(), granted));
   }
 
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {

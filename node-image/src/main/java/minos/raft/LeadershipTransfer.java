@@ -132,8 +132,7 @@ final class LeadershipTransfer {
     if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
       leadership.lease().end();
     }
-    server.emit(
-        new Effect.Send(target, new Message.TimeoutNow(leadership.term()), /* afterWrite= */ 0));
+    server.send(target, new Message.TimeoutNow(leadership.term()));
   }
 
   private Optional<NodeId> mostUpToDateVoter(LeaderState leadership) {

@@ -64,11 +64,8 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
       case PendingReads.Reader.Local(long request) ->
           server.emit(new Effect.ServeRead(request, rules.servesReadAt(readIndex)));
       case PendingReads.Reader.Remote(NodeId peer, long id) ->
-          server.emit(
-              new Effect.Send(
-                  peer,
-                  new Message.ReadIndexReply(server.term(), id, /* granted= */ true, readIndex),
-                  /* afterWrite= */ 0));
+          server.send(
+              peer, new Message.ReadIndexReply(server.term(), id, /* granted= */ true, readIndex));
     }
   }
 

@@ -196,7 +196,7 @@ final class LogReplication {
       Message request =
           new Message.AppendRequest(
               server.term(), previous, entries, server.commitIndex(), /* round= */ 0);
-      server.emit(new Effect.Send(follower.getKey(), request, /* afterWrite= */ 0));
+      server.send(follower.getKey(), request);
     }
   }
 

@@ -170,11 +170,7 @@ final class RequestsAwaitingLeader {
   private void sendQuery() {
     resendAtNanos = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
     pendingQuery.ifPresent(query ->
-        server.emit(
-            new Effect.Send(
-                query.leader(),
-                new Message.ReadIndexRequest(server.term(), query.id()),
-                /* afterWrite= */ 0)));
+        server.send(query.leader(), new Message.ReadIndexRequest(server.term(), query.id())));
   }
 
   /** Handles the read index that the leader has sent; ignores late and repeated answers. */

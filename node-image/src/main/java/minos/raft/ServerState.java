@@ -84,6 +84,11 @@ final class ServerState {
     effectSink.accept(effect);
   }
 
+  /** Sends a message that waits for no disk write. */
+  void send(NodeId to, Message message) {
+    emit(new Effect.Send(to, message, /* afterWrite= */ 0));
+  }
+
   void advanceTimeTo(long nanos) {
     nowNanos = Math.max(nowNanos, nanos);
   }

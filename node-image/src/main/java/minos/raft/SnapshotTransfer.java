@@ -183,7 +183,7 @@ final class SnapshotTransfer {
   private void requestNextChunk(NodeId leader, IncomingSnapshot current, long round) {
     Message reply =
         new Message.InstallReply(server.term(), current.metadata.last(), current.nextOffset, round);
-    server.emit(new Effect.Send(leader, reply, NO_WRITE));
+    server.send(leader, reply);
   }
 
   /**

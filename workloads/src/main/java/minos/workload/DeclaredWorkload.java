@@ -59,56 +59,26 @@ public record DeclaredWorkload(
   }
 
   public DeclaredWorkload withSettings(Map<String, String> helpBySetting) {
-    return new DeclaredWorkload(
-        name,
-        summary,
-        operations,
-        finalReads,
-        checkerFactory,
-        helpBySetting,
-        pauseBeforeFinalReads,
-        isolationFilter,
-        writesUniqueValues);
+    return with(helpBySetting, pauseBeforeFinalReads, isolationFilter, writesUniqueValues);
   }
 
   public DeclaredWorkload withPauseBeforeFinalReads(Duration pause) {
-    return new DeclaredWorkload(
-        name,
-        summary,
-        operations,
-        finalReads,
-        checkerFactory,
-        settings,
-        pause,
-        isolationFilter,
-        writesUniqueValues);
+    return with(settings, pause, isolationFilter, writesUniqueValues);
   }
 
   /** A copy that applies only to stores whose promised isolation matches the predicate. */
   public DeclaredWorkload onlyFor(Predicate<Isolation> filter) {
-    return new DeclaredWorkload(
-        name,
-        summary,
-        operations,
-        finalReads,
-        checkerFactory,
-        settings,
-        pauseBeforeFinalReads,
-        filter,
-        writesUniqueValues);
+    return with(settings, pauseBeforeFinalReads, filter, writesUniqueValues);
   }
 
   public DeclaredWorkload withUniqueValues() {
+    return with(settings, pauseBeforeFinalReads, isolationFilter, /* isUnique= */ true);
+  }
+
+  private DeclaredWorkload with(
+      Map<String, String> help, Duration pause, Predicate<Isolation> filter, boolean isUnique) {
     return new DeclaredWorkload(
-        name,
-        summary,
-        operations,
-        finalReads,
-        checkerFactory,
-        settings,
-        pauseBeforeFinalReads,
-        isolationFilter,
-        /* writesUniqueValues= */ true);
+        name, summary, operations, finalReads, checkerFactory, help, pause, filter, isUnique);
   }
 
   @Override

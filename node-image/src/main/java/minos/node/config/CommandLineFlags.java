@@ -1,6 +1,5 @@
 package minos.node.config;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import minos.node.net.HostPort;
+import java.util.function.Function;
 
 /**
  * Parsed command-line flags. Errors are {@link IllegalArgumentException}s whose one-line message
@@ -77,20 +76,13 @@ final class CommandLineFlags {
   }
 
   Optional<Path> path(String flag) {
-    return singleValue(flag).map(text -> path(flag, text));
+    return singleValue(flag).map(text -> parse(flag, text, Path::of));
   }
 
-  static Path path(String flag, String text) {
+  /** Parses a value; the message of an error starts with the flag. */
+  static <T> T parse(String flag, String text, Function<String, T> parser) {
     try {
-      return Path.of(text);
-    } catch (InvalidPathException e) {
-      throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
-    }
-  }
-
-  static HostPort parseAddress(String flag, String text) {
-    try {
-      return HostPort.parse(text);
+      return parser.apply(text);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
     }

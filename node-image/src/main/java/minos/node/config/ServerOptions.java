@@ -192,11 +192,11 @@ public record ServerOptions(
             StorageOptions.of(flags),
             flags
                 .singleValue("--listen")
-                .map(text -> CommandLineFlags.parseAddress("--listen", text)),
+                .map(text -> CommandLineFlags.parse("--listen", text, HostPort::parse)),
             flags
                 .singleValue("--admin")
                 .map(text -> text.startsWith(":") ? "127.0.0.1" + text : text)
-                .map(text -> CommandLineFlags.parseAddress("--admin", text)),
+                .map(text -> CommandLineFlags.parse("--admin", text, HostPort::parse)),
             new RaftOptions(
                 RaftTimeouts.ofMillis(electionTimeoutMillis, heartbeatMillis),
                 flags.allValues("--flaw"),
@@ -239,7 +239,8 @@ public record ServerOptions(
         throw new IllegalArgumentException(
             "--peers: '" + name + "' is longer than " + DurableLog.MAX_NAME_BYTES + " bytes");
       }
-      HostPort address = CommandLineFlags.parseAddress("--peers", peer.substring(separator + 1));
+      HostPort address =
+          CommandLineFlags.parse("--peers", peer.substring(separator + 1), HostPort::parse);
       if (servers.put(name, address) != null) {
         throw new IllegalArgumentException("--peers: " + name + " appears twice");
       }
@@ -309,7 +310,7 @@ public record ServerOptions(
     }
 
     static StorageOptions of(CommandLineFlags flags) {
-      Path data = CommandLineFlags.path("--data", flags.requiredValue("--data"));
+      Path data = CommandLineFlags.parse("--data", flags.requiredValue("--data"), Path::of);
       CompactionSettings defaults = CompactionSettings.DEFAULT;
       long snapshotAfterBytes = parseSize("--snapshot-after", flags, defaults.thresholdBytes());
       long keepLogBytes =

@@ -83,10 +83,13 @@ public final class QueuedSnapshotOperations {
       } catch (SnapshotWriteException e) {
         SnapshotMetadata metadata = snapshotInProgress.orElseThrow();
         store.abandon();
-        replicaExecutor.accept(
-            replica -> replica.onSnapshotEvent(new Event.SnapshotFailed(metadata, messageOf(e))));
+        report(new Event.SnapshotFailed(metadata, messageOf(e)));
       }
     });
+  }
+
+  private void report(Event.SnapshotEvent event) {
+    replicaExecutor.accept(replica -> replica.onSnapshotEvent(event));
   }
 
   private static String messageOf(SnapshotWriteException e) {
@@ -127,8 +130,7 @@ public final class QueuedSnapshotOperations {
     queueWriteStep(() -> {
       SnapshotMetadata metadata = store.finish();
       long bytes = store.newest().map(SnapshotFile::size).orElse(0L);
-      replicaExecutor.accept(
-          replica -> replica.onSnapshotEvent(new Event.SnapshotTaken(metadata, bytes)));
+      report(new Event.SnapshotTaken(metadata, bytes));
     });
   }
 
@@ -174,11 +176,9 @@ public final class QueuedSnapshotOperations {
     diskExecutor.accept(() -> {
       SnapshotMetadata metadata = effect.metadata();
       try {
-        Event.SnapshotEvent event = storeChunk(metadata, effect.chunk());
-        replicaExecutor.accept(replica -> replica.onSnapshotEvent(event));
+        report(storeChunk(metadata, effect.chunk()));
       } catch (SnapshotWriteException e) {
-        replicaExecutor.accept(replica ->
-            replica.onSnapshotEvent(new Event.ChunksLost(metadata.last(), messageOf(e))));
+        report(new Event.ChunksLost(metadata.last(), messageOf(e)));
       }
     });
   }

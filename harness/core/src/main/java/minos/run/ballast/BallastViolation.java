@@ -67,24 +67,20 @@ record BallastViolation(
   }
 
   BallastViolation withRemark(String remark) {
-    return new BallastViolation(
-        rule, key, changes, read, readValue, evidence + " " + remark, answers, repetitions);
+    return with(remark, repetitions);
   }
 
   /** Keeps as many of the last reads as prove the loss. */
   BallastViolation repeatedBy(List<BallastViolation> misses) {
+    int firstKept = misses.size() - ObjectChanges.MISSES_OF_LOST_WRITE;
+    return with(
+        "All %d final reads of this key were wrong, so it was lost.".formatted(misses.size()),
+        List.copyOf(misses.subList(firstKept, misses.size())));
+  }
+
+  private BallastViolation with(String remark, List<BallastViolation> laterReads) {
     return new BallastViolation(
-        rule,
-        key,
-        changes,
-        read,
-        readValue,
-        evidence
-            + " All %d final reads of this key were wrong, so it was lost."
-                .formatted(misses.size()),
-        answers,
-        List.copyOf(
-            misses.subList(misses.size() - ObjectChanges.MISSES_OF_LOST_WRITE, misses.size())));
+        rule, key, changes, read, readValue, evidence + " " + remark, answers, laterReads);
   }
 
   Verdict verdict() {
