@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -207,7 +208,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     }
     for (Path library : Set.copyOf(libraries)) {
       if (library.endsWith("libc.so.6")) {
-        Folders.children(library.getParent()).stream()
+        Folders.children(Objects.requireNonNull(library.getParent())).stream()
             .filter(file -> GLIBC_LIBRARY.matcher(file.getFileName().toString()).matches())
             .forEach(libraries::add);
       }
