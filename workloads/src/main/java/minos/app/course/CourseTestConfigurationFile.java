@@ -2,6 +2,7 @@ package minos.app.course;
 
 import static minos.json.JsonTrees.JSON;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -65,10 +66,10 @@ final class CourseTestConfigurationFile {
       BadArguments.unless(root.isObject(), name + ": must be a JSON object");
       return new CourseTestConfigurationFile(name, root).read();
     } catch (JsonProcessingException e) {
+      JsonLocation at = e.getLocation(); // null if a limit of the parser was exceeded
       String where =
-          "line %d, column %d"
-              .formatted(e.getLocation().getLineNr(), e.getLocation().getColumnNr());
-      throw new BadArguments(name + ": invalid JSON: " + where + ": " + e.getOriginalMessage());
+          at == null ? "" : "line %d, column %d: ".formatted(at.getLineNr(), at.getColumnNr());
+      throw new BadArguments(name + ": invalid JSON: " + where + e.getOriginalMessage());
     }
   }
 

@@ -132,4 +132,14 @@ class CourseTestConfigurationFileTest {
         assertThrows(BadArguments.class, () -> CourseTestConfigurationFile.read("it", text));
     return String.valueOf(refusal.getMessage()).lines().toList();
   }
+
+  @Test
+  void refuses_JSON_that_is_nested_too_deeply() {
+    BadArguments refusal =
+        assertThrows(
+            BadArguments.class,
+            () -> CourseTestConfigurationFile.read("deep.json", "[".repeat(3000)));
+
+    assertTrue(String.valueOf(refusal.getMessage()).startsWith("deep.json: invalid JSON: "));
+  }
 }
