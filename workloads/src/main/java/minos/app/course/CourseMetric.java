@@ -28,4 +28,39 @@ enum CourseMetric {
   String jsonKey() {
     return name().toLowerCase(Locale.ROOT);
   }
+
+  /**
+   * The exclusive upper limit of a metric for each grade.
+   *
+   * @param partial the limit for partial credit; values at or above it get no credit
+   */
+  record GradeLimits(double bonus, double full, double partial) {
+    Grade grade(double measured) {
+      if (measured < bonus) {
+        return Grade.BONUS;
+      }
+      if (measured < full) {
+        return Grade.FULL_CREDIT;
+      }
+      return measured < partial ? Grade.PARTIAL_CREDIT : Grade.NO_CREDIT;
+    }
+  }
+
+  /** The grade that the course gives for one measured value. */
+  enum Grade {
+    BONUS,
+    FULL_CREDIT,
+    PARTIAL_CREDIT,
+    NO_CREDIT;
+
+    /** The number that the course prints for the grade. */
+    @SuppressWarnings("EnumOrdinal") // the course numbers them in this order
+    int number() {
+      return ordinal();
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.app.course.CourseMetric.Grade;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.report.file.RunReportWriter;

@@ -2,6 +2,7 @@ package minos.app.course;
 
 import java.util.List;
 import java.util.Map;
+import minos.app.course.CourseMetric.GradeLimits;
 
 /**
  * A test of the course CS3700, as its configuration file defines it.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import minos.app.course.CourseMetric.GradeLimits;
 import minos.app.course.CourseTestConfiguration.Event;
 import minos.app.course.CourseTestConfiguration.Faults;
 import minos.app.course.CourseTestConfiguration.Kind;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import minos.app.course.CourseMetric.Grade;
 import minos.check.Validity;
 import minos.history.Op;
 import minos.json.JsonTrees;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import minos.app.course.CourseMetric.Grade;
 import minos.app.course.CourseTestConfiguration.Event;
 import minos.app.course.CourseTestConfiguration.Kind;
 import minos.cli.BadArguments;

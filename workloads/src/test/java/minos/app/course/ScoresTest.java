@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import minos.app.course.CourseMetric.Grade;
+import minos.app.course.CourseMetric.GradeLimits;
 import minos.history.Op;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
