@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.Op;
@@ -67,7 +66,8 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   }
 
   private static Optional<String> firstError(Columns columns, int nameId) {
-    return IntStream.range(0, columns.size())
+    return columns
+        .operations()
         .filter(operation -> columns.f(operation) == nameId)
         .mapToObj(operation -> columns.operation(operation).completion())
         .flatMap(Optional::stream)

@@ -1,11 +1,13 @@
 package minos.history;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,11 @@ public final class Columns {
     return builder.size;
   }
 
+  /** The numbers of all operations. */
+  public IntStream operations() {
+    return IntStream.range(0, size());
+  }
+
   /** Whether the history has neither client nor nemesis events. */
   public boolean isEmpty() {
     return builder.isEmpty();
@@ -79,6 +86,15 @@ public final class Columns {
   /** The event at this position, packed into an int; {@link Events} decodes it. */
   public int event(int position) {
     return events[position];
+  }
+
+  /** The operation that the event at this position belongs to. */
+  public int operationAt(int position) {
+    return Events.operationOf(events[position]);
+  }
+
+  public boolean isInvocationAt(int position) {
+    return Events.isInvocation(events[position]);
   }
 
   public Values values() {
@@ -120,6 +136,15 @@ public final class Columns {
     return String.valueOf(builder.values.get((int) builder.operationNames.key(f)));
   }
 
+  public String nameOf(int operation) {
+    return fAt(f(operation));
+  }
+
+  /** The different operation names, by their indices. */
+  public List<String> operationNames() {
+    return IntStream.range(0, fs()).mapToObj(this::fAt).toList();
+  }
+
   public int process(int operation) {
     return (int) builder.processes.key(builder.process[operation]);
   }
@@ -144,6 +169,19 @@ public final class Columns {
   /** The value id of the completion; {@link Values#NIL} if there is no completion. */
   public int result(int operation) {
     return builder.result[operation];
+  }
+
+  public @Nullable Object argumentValue(int operation) {
+    return builder.values.get(argument(operation));
+  }
+
+  public @Nullable Object resultValue(int operation) {
+    return builder.values.get(result(operation));
+  }
+
+  /** The index that the history has recorded for the operation's invocation. */
+  public long invocationIndex(int operation) {
+    return builder.index(invoked(operation));
   }
 
   /** The position of the invocation among the events. */
@@ -231,11 +269,8 @@ public final class Columns {
   }
 
   /** The extra fields of an event, as in {@link Op#extra}. */
-  @SuppressWarnings("unchecked") // extras are always maps of fields
   public Map<String, Object> furtherFields(int event) {
-    return builder.values.get(builder.extra(event)) instanceof Map<?, ?> fields
-        ? (Map<String, Object>) fields
-        : Map.of();
+    return builder.fields(builder.extra(event));
   }
 
   /** When an event happened, in nanoseconds since the run began. */
@@ -294,7 +329,18 @@ public final class Columns {
    *     total number of events
    */
   @SuppressWarnings("ArrayRecordComponent") // columns, never compared
-  public record ByKey(int[] starts, int[] events) {}
+  public record ByKey(int[] starts, int[] events) {
+    public int[] eventsOf(int key) {
+      return Arrays.copyOfRange(events, starts[key], starts[key + 1]);
+    }
+
+    /** The operations on one object, in order of invocation. */
+    public IntStream operationsOf(int key) {
+      return Arrays.stream(events, starts[key], starts[key + 1])
+          .filter(Events::isInvocation)
+          .map(Events::operationOf);
+    }
+  }
 
   public ByKey byKey() {
     if (keys() <= 1) {

@@ -157,18 +157,8 @@ public final class ColumnsBuilder {
     boolean fitsProcess =
         type == Op.Type.INVOKE ? processState == IDLE : matchesOpenOp(processState, nameId, keyId);
     if (!isInOrder || !fitsProcess) {
-      String nameText = String.valueOf(values.get(nameId));
       return Optional.of(
-          describeError(
-              new Op(
-                  index,
-                  time,
-                  processId,
-                  type,
-                  nameText,
-                  values.get(keyId),
-                  values.get(value),
-                  /* extra= */ Map.of())));
+          describeError(toOp(index, time, processId, type, nameId, keyId, value, extra)));
     }
     lastIndex = index;
     lastTime = time;
@@ -382,5 +372,25 @@ public final class ColumnsBuilder {
 
   private boolean isOpenOrInfo(int operation) {
     return outcome[operation] == Columns.OPEN || outcome[operation] == Columns.INFO;
+  }
+
+  /** The op whose name, key, value and extra fields have these ids in {@link #values}. */
+  public Op toOp(
+      long index,
+      long time,
+      int processId,
+      Op.Type type,
+      int nameId,
+      int keyId,
+      int value,
+      int extra) {
+    String name = String.valueOf(values.get(nameId));
+    return new Op(
+        index, time, processId, type, name, values.get(keyId), values.get(value), fields(extra));
+  }
+
+  @SuppressWarnings("unchecked") // extras are always maps of fields
+  Map<String, Object> fields(int extra) {
+    return values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
   }
 }

@@ -19,7 +19,7 @@ public final class EmptyInitialValueDetector {
     }
     boolean sawEmptyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      String operationName = columns.fAt(columns.f(operation));
+      String operationName = columns.nameOf(operation);
       boolean isRead = READS.contains(operationName);
       boolean isOkRead = isRead && columns.isOk(operation);
       boolean readsNil = isOkRead && columns.result(operation) == Values.NIL;

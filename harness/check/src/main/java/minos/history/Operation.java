@@ -22,6 +22,11 @@ public record Operation(Op invocation, Optional<Op> completion) {
     return invocation.key();
   }
 
+  /** The value of the invocation. */
+  public @Nullable Object argument() {
+    return invocation.value();
+  }
+
   /** The value of the completion; null without one. */
   public @Nullable Object result() {
     return completion.map(Op::value).orElse(null);

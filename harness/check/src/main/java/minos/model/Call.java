@@ -24,15 +24,14 @@ public record Call(String f, @Nullable Object argument, boolean known, @Nullable
   /** Converts an operation of a history to a call. */
   public static Call of(Operation operation) {
     return operation.isOk()
-        ? new Call(
-            operation.f(), operation.invocation().value(), /* known= */ true, operation.result())
-        : new Call(operation.f(), operation.invocation().value(), /* known= */ false, null);
+        ? new Call(operation.f(), operation.argument(), /* known= */ true, operation.result())
+        : new Call(operation.f(), operation.argument(), /* known= */ false, null);
   }
 
   /** Converts an operation to the call that this model expects. */
   public static Call forModel(Model<?> model, Operation operation) {
     return MismatchCalls.isCall(model, operation)
-        ? MismatchCalls.call(operation.invocation().value())
+        ? MismatchCalls.call(operation.argument())
         : of(operation).forModel(model, operation.invocation());
   }
 

@@ -2,7 +2,6 @@ package minos.recorded;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Verdict;
@@ -17,7 +16,7 @@ record EtcdReportChecker(Checker operations) implements Checker {
   private static final String WATCH = "watch";
 
   static boolean fits(Columns history) {
-    List<String> names = IntStream.range(0, history.fs()).mapToObj(history::fAt).toList();
+    List<String> names = history.operationNames();
     return names.contains(WATCH)
         && names.size() > 1
         && Set.of(WATCH, "txn", "range", "grant", "revoke").containsAll(names);

@@ -3,7 +3,6 @@ package minos.recorded;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -40,11 +39,12 @@ public final class NilReadCheck {
     Optional<Object> empty =
         choice.objectModel().filter(Models::isBuiltIn).flatMap(model -> emptyValue(choice.model()));
     if (empty.isEmpty()
-        || IntStream.range(0, columns.size())
+        || columns
+            .operations()
             .noneMatch(it ->
                 columns.isOk(it)
                     && columns.result(it) == Values.NIL
-                    && columns.fAt(columns.f(it)).equals("read"))) {
+                    && columns.nameOf(it).equals("read"))) {
       return Optional.empty();
     }
     ColumnsBuilder builder = new ColumnsBuilder();

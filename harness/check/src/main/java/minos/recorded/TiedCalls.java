@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Validity;
@@ -50,7 +49,7 @@ record TiedCalls(Model<?> model) implements Checker {
   @Override
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
-    List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
+    List<Integer> all = columns.operations().boxed().toList();
     Validity validity = Validity.VALID;
     for (List<Integer> operations :
         all.stream().collect(Collectors.groupingBy(columns::key)).values()) {

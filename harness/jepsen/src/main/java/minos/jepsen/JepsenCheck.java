@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Budget;
 import minos.check.Checker;
@@ -111,10 +110,7 @@ public record JepsenCheck(Columns columns, Verdict verdict) {
 
   private static boolean hasReads(Columns columns) {
     return TransactionParser.parse(
-            columns,
-            IntStream.range(0, columns.size()),
-            new InitialValues(null, NilReads.ABSENT),
-            "txn")
+            columns, columns.operations(), new InitialValues(null, NilReads.ABSENT), "txn")
         .hasReads();
   }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.Values;
@@ -84,10 +83,11 @@ enum StandardModel {
    * names.
    */
   private static boolean hasCrashedCondition(Columns history) {
-    return IntStream.range(0, history.size())
+    return history
+        .operations()
         .filter(op -> !history.isOk(op) && !history.isFailed(op))
         .anyMatch(op ->
-            history.values().get(history.argument(op)) instanceof List<?> steps
+            history.argumentValue(op) instanceof List<?> steps
                 && steps.stream()
                     .anyMatch(step ->
                         step instanceof List<?> parts
@@ -104,11 +104,12 @@ enum StandardModel {
    * only the value that it names. To those of Minos, nil means none or any.
    */
   private static boolean knowsAllElements(Columns history) {
-    return IntStream.range(0, history.size())
+    return history
+        .operations()
         .filter(op -> !history.isFailed(op))
         .allMatch(op -> {
           boolean hasValue = history.argument(op) != Values.NIL;
-          return switch (history.fAt(history.f(op))) {
+          return switch (history.nameOf(op)) {
             case "read" -> hasValue || !history.isOk(op);
             case "dequeue" -> hasValue && history.isOk(op);
             default -> hasValue;

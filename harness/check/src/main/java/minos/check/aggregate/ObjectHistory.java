@@ -27,10 +27,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   static List<ObjectHistory> byKey(Columns columns) {
     Columns.ByKey byKey = columns.byKey();
     return IntStream.range(0, columns.keys())
-        .mapToObj(key ->
-            new ObjectHistory(
-                columns,
-                Arrays.copyOfRange(byKey.events(), byKey.starts()[key], byKey.starts()[key + 1])))
+        .mapToObj(key -> new ObjectHistory(columns, byKey.eventsOf(key)))
         .toList();
   }
 
@@ -81,8 +78,7 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** The operation's name, which Jepsen calls {@code :f}. */
   public String f(int operation) {
-    int nameId = columns.f(operation);
-    return columns.fAt(nameId);
+    return columns.nameOf(operation);
   }
 
   public boolean isOk(int operation) {
@@ -104,11 +100,11 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   public @Nullable Object argument(int operation) {
-    return columns.values().get(columns.argument(operation));
+    return columns.argumentValue(operation);
   }
 
   public @Nullable Object result(int operation) {
-    return columns.values().get(columns.result(operation));
+    return columns.resultValue(operation);
   }
 
   /** Looks up an extra field in the completion, then in the invocation; null if both lack it. */
@@ -168,7 +164,7 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   public IllegalArgumentException badInput(int operation, String why) {
     return new IllegalArgumentException(
-        "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));
+        "at index %d, %s".formatted(columns.invocationIndex(operation), why));
   }
 
   /** The element that an operation adds. */

@@ -61,7 +61,7 @@ public record Calls(
 
   /** The name of the call's operation. */
   public String f(int call) {
-    return columns.fAt(columns.f(op[call]));
+    return columns.nameOf(op[call]);
   }
 
   public List<Operation> operations(BitSet selected) {

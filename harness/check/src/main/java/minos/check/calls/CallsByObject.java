@@ -47,11 +47,11 @@ public final class CallsByObject {
     this.columns = columns;
     byKey = columns.byKey();
     callByOperation = new int[columns.size()];
-    effects = new ArrayList<>();
-    for (int f = 0; f < columns.fs(); f++) {
-      effects.add(
-          model instanceof OneValue oneValue ? oneValue.deed(columns.fAt(f)) : Optional.empty());
-    }
+    effects =
+        columns.operationNames().stream()
+            .map(
+                f -> model instanceof OneValue oneValue ? oneValue.deed(f) : Optional.<Deed>empty())
+            .toList();
   }
 
   public Columns columns() {
@@ -69,9 +69,7 @@ public final class CallsByObject {
 
   /** All operations on the object, including failed ones and reads of unknown outcome. */
   public IntStream operations(int key) {
-    return Arrays.stream(byKey.events(), byKey.starts()[key], byKey.starts()[key + 1])
-        .filter(Events::isInvocation)
-        .map(Events::operationOf);
+    return byKey.operationsOf(key);
   }
 
   /**
@@ -100,11 +98,7 @@ public final class CallsByObject {
    * @param readName the name of the read operation
    */
   public Calls withoutCrashedReads(int key, String readName) {
-    return calls(key, op -> !columns.isOk(op) && operationName(columns, op).equals(readName));
-  }
-
-  private static String operationName(Columns columns, int op) {
-    return columns.fAt(columns.f(op));
+    return calls(key, op -> !columns.isOk(op) && columns.nameOf(op).equals(readName));
   }
 
   private boolean isCrashedRead(int op) {
@@ -167,15 +161,15 @@ public final class CallsByObject {
   /** Converts an operation to a model call. */
   public static Call toModelCall(Columns columns, int op) {
     boolean isOk = columns.isOk(op);
-    Object argument = columns.values().get(columns.argument(op));
-    Object result = isOk ? columns.values().get(columns.result(op)) : null;
-    return new Call(operationName(columns, op), argument, isOk, result);
+    Object argument = columns.argumentValue(op);
+    Object result = isOk ? columns.resultValue(op) : null;
+    return new Call(columns.nameOf(op), argument, isOk, result);
   }
 
   /** The call for an operation, including its process if the model needs that. */
   public static Call toModelCall(Model<?> model, Columns columns, int op) {
     if (MismatchCalls.isKnownTo(model) && CountedMismatches.POSSIBLE.includes(columns, op)) {
-      return MismatchCalls.call(columns.values().get(columns.argument(op)));
+      return MismatchCalls.call(columns.argumentValue(op));
     }
     return model.needsProcess()
         ? Call.forModel(model, columns.operation(op))
@@ -196,7 +190,7 @@ public final class CallsByObject {
       }
       return model.onlyReads(call);
     } catch (IllegalArgumentException e) {
-      long index = columns.operation(op).invocation().index();
+      long index = columns.invocationIndex(op);
       throw new IllegalArgumentException("at index %d, %s".formatted(index, e.getMessage()), e);
     }
   }

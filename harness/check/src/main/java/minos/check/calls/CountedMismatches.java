@@ -19,7 +19,7 @@ public enum CountedMismatches {
 
   /** What the history says about the operation. */
   public static Mismatch of(Columns columns, int op) {
-    return columns.isFailed(op) && columns.fAt(columns.f(op)).equals("cas")
+    return columns.isFailed(op) && columns.nameOf(op).equals("cas")
         ? Mismatch.of(columns.furtherFields(columns.completed(op)))
         : Mismatch.NO;
   }

@@ -37,7 +37,7 @@ final class ObjectStateText {
     long counterValue = model instanceof Counter counter ? counter.initialCount() : 0;
     for (int call : order) {
       int op = calls.op()[call];
-      Object argument = columns.values().get(columns.argument(op));
+      Object argument = columns.argumentValue(op);
       switch (calls.f(call)) {
         case "dequeue" -> elements.pollFirst();
         case "pop" -> elements.pollLast();
@@ -63,7 +63,7 @@ final class ObjectStateText {
     for (int call : order) {
       if (calls.f(call).equals("dequeue")) {
         heap.poll();
-      } else if (columns.values().get(columns.argument(calls.op()[call])) instanceof Long element) {
+      } else if (columns.argumentValue(calls.op()[call]) instanceof Long element) {
         heap.add(element);
       }
     }

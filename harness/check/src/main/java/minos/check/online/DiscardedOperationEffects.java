@@ -65,15 +65,14 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     if (elements.length == 0 || !(readResult(op) instanceof List<?> readElements)) {
       return Optional.of(op);
     }
-    return (isSet() ? stripFromSet(readElements) : stripFromList(readElements))
-        .map(rest -> withValue(op, rest));
+    return (isSet() ? stripFromSet(readElements) : stripFromList(readElements)).map(op::withValue);
   }
 
   /** The inverse of {@link #stripElements}. */
   Op restoreElements(Op op) {
     return elements.length > 0 && readResult(op) instanceof List<?> newElements
-        ? withValue(
-            op, Stream.concat(Arrays.stream(elements).boxed(), newElements.stream()).toList())
+        ? op.withValue(
+            Stream.concat(Arrays.stream(elements).boxed(), newElements.stream()).toList())
         : op;
   }
 
@@ -121,10 +120,5 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
   /** What a read of the whole object found; null for other operations. */
   private static @Nullable Object readResult(Op op) {
     return op.type() == Op.Type.OK && op.f().equals("read") ? op.value() : null;
-  }
-
-  private static Op withValue(Op op, List<?> readResult) {
-    return new Op(
-        op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), readResult, op.extra());
   }
 }

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsAfterPrefix;
 import minos.check.calls.CallsByObject;
@@ -144,7 +143,7 @@ final class HistorySegment<S> {
   private boolean allowsZoneCheck(List<SegmentBoundaryState<S>> startStates) {
     boolean hasLaterCompletions = eventCount != columns.events();
     return !hasLaterCompletions
-        && IntStream.range(0, columns.size()).noneMatch(op -> counted.includes(columns, op))
+        && columns.operations().noneMatch(op -> counted.includes(columns, op))
         && startStates.size() <= ZONE_CHECK_STARTS_MAX
         && startStates.stream()
             .allMatch(boundary -> boundary.settled().isEmpty() && boundary.linearized().isEmpty());

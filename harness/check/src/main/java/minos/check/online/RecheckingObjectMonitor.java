@@ -13,7 +13,6 @@ import minos.check.linear.Linearizability;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
-import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 
@@ -227,7 +226,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private void retainOnly(Columns columns, BitSet retained, DiscardedOperationEffects newEffects) {
     List<Op> remainingEvents = new ArrayList<>();
     for (int at = 0; at < keptEvents.size(); at++) {
-      int operation = Events.operationOf(columns.event(at));
+      int operation = columns.operationAt(at);
       Op op = keptEvents.get(at);
       boolean isOpenAndNeeded =
           columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
@@ -265,7 +264,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   private static Operation lastSuccessful(Columns columns) {
     for (int event = columns.events() - 1; ; event--) {
-      int operation = Events.operationOf(columns.event(event));
+      int operation = columns.operationAt(event);
       if (columns.completed(operation) == event && columns.isOk(operation)) {
         return columns.operation(operation);
       }

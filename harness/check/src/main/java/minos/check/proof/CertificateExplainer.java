@@ -322,7 +322,7 @@ final class CertificateExplainer {
   }
 
   private static String argument(Operation operation) {
-    return value(operation.invocation().value());
+    return value(operation.argument());
   }
 
   private static Reason capitalize(Reason phrase) {

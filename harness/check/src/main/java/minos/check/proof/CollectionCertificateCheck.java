@@ -34,7 +34,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
     return operation.f().equals("remove")
         && !operation.isFailed()
         && !operation.equals(certificate.read())
-        && addedValue(certificate.add()).equals(operation.invocation().value())
+        && addedValue(certificate.add()).equals(operation.argument())
         && RealTimeOrder.invokedAt(operation) < RealTimeOrder.completedAt(certificate.read())
         && !RealTimeOrder.precedes(operation, certificate.add());
   }
@@ -117,6 +117,6 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
 
   /** The element that an operation adds. */
   static Object addedValue(Operation operation) {
-    return Objects.requireNonNull(operation.invocation().value());
+    return Objects.requireNonNull(operation.argument());
   }
 }

@@ -89,7 +89,7 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private static long delta(Operation operation) {
-    return Counter.added(operation.f(), operation.invocation().value()).orElse(0L);
+    return Counter.added(operation.f(), operation.argument()).orElse(0L);
   }
 
   private static OptionalLong countReadBy(Operation read) {

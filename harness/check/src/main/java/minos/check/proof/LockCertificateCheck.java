@@ -56,8 +56,7 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
 
   /** The lock's token while the operation took effect. */
   private OptionalLong token(Operation operation) {
-    Object value =
-        operation.f().equals("release") ? operation.invocation().value() : operation.result();
+    Object value = operation.f().equals("release") ? operation.argument() : operation.result();
     return model instanceof FencedLock && operation.isOk() && value instanceof Long token
         ? OptionalLong.of(token)
         : OptionalLong.empty();

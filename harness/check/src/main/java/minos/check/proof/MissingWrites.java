@@ -55,8 +55,7 @@ public final class MissingWrites {
       return Stream.empty();
     }
     return Stream.of(
-            Optional.ofNullable(operation.invocation().value()),
-            Optional.ofNullable(operation.result()))
+            Optional.ofNullable(operation.argument()), Optional.ofNullable(operation.result()))
         .flatMap(Optional::stream)
         .flatMap(value -> value instanceof List<?> elements ? elements.stream() : Stream.of(value))
         .filter(Objects::nonNull)

@@ -120,12 +120,12 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
 
   /** In a queue or stack, only additions have an argument. */
   private static boolean isAddition(Operation operation) {
-    return operation.invocation().value() != null;
+    return operation.argument() != null;
   }
 
   /** The value that an operation added or removed; null if unknown. */
   private static @Nullable Object value(Operation operation) {
-    Object argument = operation.invocation().value();
+    Object argument = operation.argument();
     return argument == null && operation.isOk() ? operation.result() : argument;
   }
 

@@ -174,7 +174,7 @@ enum ObjectAnomalyType {
           Reason.of("%s, although %s was ahead of it in the queue: %s, then %s")
               .formatted(
                   phrase(it.dequeue()),
-                  value(it.earlierEnqueues().getLast().invocation().value()),
+                  value(it.earlierEnqueues().getLast().argument()),
                   phrase(it.earlierEnqueues().getLast()),
                   phrase(it.enqueue()))),
   EMPTY_STACK_THAT_WAS_NOT(
@@ -200,7 +200,7 @@ enum ObjectAnomalyType {
           Reason.of("%s, although %s was above it: %s, then %s")
               .formatted(
                   phrase(it.pops().getFirst()),
-                  value(it.pushes().getLast().invocation().value()),
+                  value(it.pushes().getLast().argument()),
                   phrase(it.pushes().getFirst()),
                   phrase(it.pushes().getLast()))),
   NO_BOTTOM(
@@ -223,15 +223,13 @@ enum ObjectAnomalyType {
       it -> it.read().f().equals("read"),
       it ->
           Reason.of("%s without %s, although %s, before that read began")
-              .formatted(
-                  phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
+              .formatted(phrase(it.read()), value(it.add().argument()), phrase(it.add()))),
   LOST_MEMBER(
       "lost element",
       Certificate.Lost.class,
       it ->
           Reason.of("%s, but %s was there: %s, and nobody removed it since")
-              .formatted(
-                  phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
+              .formatted(phrase(it.read()), value(it.add().argument()), phrase(it.add()))),
   WENT_BACK(
       "a read that goes back",
       Certificate.Shrunk.class,
@@ -271,9 +269,9 @@ enum ObjectAnomalyType {
                   "%s, which has %s without %s before it, although %s was added first: %s, then %s")
               .formatted(
                   phrase(it.read()),
-                  value(it.second().invocation().value()),
-                  value(it.first().invocation().value()),
-                  value(it.first().invocation().value()),
+                  value(it.second().argument()),
+                  value(it.first().argument()),
+                  value(it.first().argument()),
                   phrase(it.first()),
                   phrase(it.second()))),
 

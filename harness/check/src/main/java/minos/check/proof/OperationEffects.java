@@ -34,13 +34,12 @@ record OperationEffects(Model<?> model) {
     }
     // A register operation without an access, such as a string append, may produce any value.
     return model instanceof OneValue
-        || (ADD_NAMES.contains(operation.f())
-            && Objects.equals(operation.invocation().value(), value));
+        || (ADD_NAMES.contains(operation.f()) && Objects.equals(operation.argument(), value));
   }
 
   /** The value that an operation adds, whether or not it took effect. */
   static @Nullable Object writtenValue(Operation operation) {
-    Object argument = operation.invocation().value();
+    Object argument = operation.argument();
     return operation.f().equals("cas") && argument instanceof List<?> pair && pair.size() == 2
         ? pair.get(1)
         : argument;
@@ -118,12 +117,12 @@ record OperationEffects(Model<?> model) {
   }
 
   private boolean targetsElement(Operation operation, @Nullable Object element) {
-    return model instanceof Elements && Objects.equals(operation.invocation().value(), element);
+    return model instanceof Elements && Objects.equals(operation.argument(), element);
   }
 
   /** Whether the set contained the operation's element; empty if the result does not show that. */
   static Optional<Boolean> wasPresent(Operation operation) {
-    Object element = operation.invocation().value();
+    Object element = operation.argument();
     if (element == null || !operation.isOk()) {
       return Optional.empty();
     }

@@ -42,7 +42,7 @@ public final class OperationFormatter {
    * got true}.
    */
   public static Reason genericPhrase(Operation operation) {
-    Object argument = operation.invocation().value();
+    Object argument = operation.argument();
     return Reason.of("process %d called %s(%s)%s%s")
         .formatted(
             operation.process(),
@@ -100,14 +100,14 @@ public final class OperationFormatter {
     // Only additions have an argument.
     List<Operation> additions =
         certificate.addsAndRemovals().stream()
-            .filter(operation -> operation.invocation().value() != null)
+            .filter(operation -> operation.argument() != null)
             .toList();
     return Reason.of("%s, although it was never empty during that %s: %s")
         .formatted(phrase(certificate.dequeue()), certificate.dequeue().f(), formatList(additions));
   }
 
   private static String describeAction(Operation operation) {
-    Object argument = operation.invocation().value();
+    Object argument = operation.argument();
     return switch (operation.f()) {
       case "read" -> describeRead("read ", operation);
       case "get" -> describeRead("got ", operation);
@@ -186,7 +186,7 @@ public final class OperationFormatter {
   private static String countSuffix(Operation addition) {
     return addition.isOk()
             && addition.result() instanceof Long count
-            && !count.equals(addition.invocation().value())
+            && !count.equals(addition.argument())
         ? " and got " + count
         : "";
   }

@@ -63,7 +63,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
     }
     List<Operation> adds =
         certificate.addsAndRemovals().stream()
-            .filter(operation -> operation.invocation().value() != null)
+            .filter(operation -> operation.argument() != null)
             .toList();
     return errorUnless(
         isNeverEmpty(adds, invokedAt(certificate.dequeue()), completedAt(certificate.dequeue())),
@@ -77,7 +77,7 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
     }
     List<Operation> smaller =
         certificate.addsAndRemovals().stream()
-            .filter(add -> add.invocation().value() instanceof Long value && value < dequeued)
+            .filter(add -> add.argument() instanceof Long value && value < dequeued)
             .toList();
     long enqueuedAt =
         history.stream()

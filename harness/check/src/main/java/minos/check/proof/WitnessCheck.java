@@ -2,7 +2,6 @@ package minos.check.proof;
 
 import java.util.BitSet;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.Mismatch;
 import minos.history.Operation;
@@ -44,7 +43,8 @@ public record WitnessCheck(Model<?> model, Columns columns) {
       }
       state = next.get();
     }
-    return IntStream.range(0, columns.size())
+    return columns
+        .operations()
         .filter(op -> columns.key(op) == witness.object() && isRequired(op) && !placed.get(op))
         .mapToObj(op -> describe(op) + " happened, but is missing in the order.")
         .findFirst();

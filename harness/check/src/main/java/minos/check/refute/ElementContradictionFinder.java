@@ -128,11 +128,11 @@ final class ElementContradictionFinder {
   }
 
   private static boolean isAddOf(Operation operation, Object element) {
-    return ADD_NAMES.contains(operation.f()) && element.equals(operation.invocation().value());
+    return ADD_NAMES.contains(operation.f()) && element.equals(operation.argument());
   }
 
   private Object argumentOrEmpty(int call) {
-    Object argument = calls.operation(call).invocation().value();
+    Object argument = calls.operation(call).argument();
     return argument == null ? "" : argument;
   }
 }

@@ -80,8 +80,7 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
 
   private Optional<Long> token(int call) {
     Operation operation = calls.operation(call);
-    Object value =
-        operation.f().equals("release") ? operation.invocation().value() : operation.result();
+    Object value = operation.f().equals("release") ? operation.argument() : operation.result();
     return value instanceof Long token ? Optional.of(token) : Optional.empty();
   }
 }

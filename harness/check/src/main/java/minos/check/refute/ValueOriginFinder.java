@@ -53,7 +53,7 @@ public final class ValueOriginFinder {
     Operation lateWrite = null;
     Operation similarWrite = null;
     for (int operation : operations.toArray()) {
-      if (!WRITE_NAMES.contains(nameOf(operation))) {
+      if (!WRITE_NAMES.contains(columns.nameOf(operation))) {
         continue;
       }
       int writtenValueId = writtenValueId(operation);
@@ -72,19 +72,15 @@ public final class ValueOriginFinder {
     return Optional.ofNullable(lateWrite == null ? similarWrite : lateWrite);
   }
 
-  private String nameOf(int operation) {
-    return columns.fAt(columns.f(operation));
-  }
-
   private int writtenValueId(int operation) {
     int argument = columns.argument(operation);
-    boolean isCas = nameOf(operation).equals("cas");
+    boolean isCas = columns.nameOf(operation).equals("cas");
     int casNewValue = isCas ? columns.values().second(argument) : Values.NONE;
     return casNewValue == Values.NONE ? argument : casNewValue;
   }
 
   private boolean beganBeforeReadEnded(int operation) {
-    return columns.operation(operation).invocation().index() < readCompletionIndex;
+    return columns.invocationIndex(operation) < readCompletionIndex;
   }
 
   private boolean looksLikeReadValue(int writtenValueId) {

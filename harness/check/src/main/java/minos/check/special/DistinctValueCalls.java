@@ -129,7 +129,7 @@ public record DistinctValueCalls(
     Operation put = calls.operation(putByValue[valueByCall[firstTake]]);
     Certificate certificate =
         new Certificate.RemovedTooOften(
-            put.invocation().value(),
+            put.argument(),
             List.of(put),
             List.of(calls.operation(firstTake), calls.operation(secondTake)));
     return Contradiction.of(certificate, putByValue[valueByCall[firstTake]], firstTake, secondTake);

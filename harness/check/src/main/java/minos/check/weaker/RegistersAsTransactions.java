@@ -24,7 +24,6 @@ import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
-import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.model.Access;
@@ -59,8 +58,7 @@ final class RegistersAsTransactions {
     Columns columns = transactions(byProcess, history);
     InitialValues initial = new InitialValues(model.initial().orElse(null), NilReads.ABSENT);
     Transactions transactions =
-        TransactionParser.parse(
-            columns, IntStream.range(0, columns.size()), initial, /* noun= */ "operation");
+        TransactionParser.parse(columns, columns.operations(), initial, /* noun= */ "operation");
     BooleanSupplier isTimedOut = budget.startTimer();
     if (!transactions.hasReads() || isTimedOut.getAsBoolean()) {
       return Optional.empty();
@@ -130,10 +128,10 @@ final class RegistersAsTransactions {
     BitSet effectiveOps = effectiveOps(byProcess);
     ColumnsBuilder transactions = new ColumnsBuilder();
     for (int event = 0; event < history.events(); event++) {
-      int number = Events.operationOf(history.event(event));
+      int number = history.operationAt(event);
       if (effectiveOps.get(number)) {
         Operation operation = history.operation(number);
-        boolean isInvocation = Events.isInvocation(history.event(event));
+        boolean isInvocation = history.isInvocationAt(event);
         Op op = isInvocation ? operation.invocation() : operation.completion().orElseThrow();
         Access access = byProcess.access(number).orElseThrow();
         transactions.add(transaction(op, op.index(), op.type() == Op.Type.INVOKE, access));

@@ -7,7 +7,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Limits;
@@ -54,7 +53,8 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       long startNanos = budget.nanoClock().getAsLong();
       Set<Mismatch> present =
           MismatchCalls.isKnownTo(model)
-              ? IntStream.range(0, history.size())
+              ? history
+                  .operations()
                   .mapToObj(op -> CountedMismatches.of(history, op))
                   .collect(Collectors.toSet())
               : Set.of();
@@ -160,7 +160,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     return Reason.ofOperation(
         operation,
         operation.isFailed()
-            ? "refused cas " + operation.invocation().value() + key
+            ? "refused cas " + operation.argument() + key
             : operation.f() + key + " with value " + byProcess.call(opNumber).result(),
         /* remark= */ "");
   }

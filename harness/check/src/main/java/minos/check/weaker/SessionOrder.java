@@ -61,12 +61,12 @@ final class SessionOrder {
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
       writeSpans.putIfAbsent(new KeyAndValue(key, initialValue), Span.INITIAL);
-      if (ADDS.contains(operationName(op))) {
+      if (ADDS.contains(history.nameOf(op))) {
         keysWithAdds.add(key);
-        if (argument(op) instanceof Long amount && amount < 0) {
+        if (history.argumentValue(op) instanceof Long amount && amount < 0) {
           shrinkingKeys.add(key);
         }
-      } else if (REMOVALS.contains(operationName(op))) {
+      } else if (REMOVALS.contains(history.nameOf(op))) {
         shrinkingKeys.add(key);
       } else if (!history.isFailed(op) && setsRegister(op)) {
         registerKeys.add(key);
@@ -137,33 +137,25 @@ final class SessionOrder {
       return readOrWrittenValue(earlierOp) instanceof List<?> earlierValue
           && !new HashSet<>(elements).containsAll(earlierValue);
     }
-    return Set.of("add", "append").contains(operationName(earlierOp))
-        && !elements.contains(argument(earlierOp));
+    return Set.of("add", "append").contains(history.nameOf(earlierOp))
+        && !elements.contains(history.argumentValue(earlierOp));
   }
 
   private boolean setsRegister(int op) {
-    return WRITES.contains(operationName(op))
-        || operationName(op).equals("cas")
-        || operationName(op).equals("delete");
+    return WRITES.contains(history.nameOf(op))
+        || history.nameOf(op).equals("cas")
+        || history.nameOf(op).equals("delete");
   }
 
   /** The value that an operation read or wrote. */
   private @Nullable Object readOrWrittenValue(int op) {
     if (isRead.test(op)) {
-      return history.values().get(history.result(op));
+      return history.resultValue(op);
     }
-    if (operationName(op).equals("cas") && argument(op) instanceof List<?> pair) {
+    if (history.nameOf(op).equals("cas") && history.argumentValue(op) instanceof List<?> pair) {
       return pair.getLast();
     }
-    return WRITES.contains(operationName(op)) ? argument(op) : null;
-  }
-
-  private @Nullable Object argument(int op) {
-    return history.values().get(history.argument(op));
-  }
-
-  private String operationName(int op) {
-    return history.fAt(history.f(op));
+    return WRITES.contains(history.nameOf(op)) ? history.argumentValue(op) : null;
   }
 
   private Reason describeViolation(int earlierOp, int read) {
@@ -177,10 +169,10 @@ final class SessionOrder {
             isRead.test(earlierOp) ? "found" : "the newer value",
             isRead.test(earlierOp) || setsRegister(earlierOp)
                 ? readOrWrittenValue(earlierOp)
-                : argument(earlierOp));
+                : history.argumentValue(earlierOp));
   }
 
   private Reason describe(int op) {
-    return Reason.ofOperation(history.operation(op), operationName(op), /* remark= */ "");
+    return Reason.ofOperation(history.operation(op), history.nameOf(op), /* remark= */ "");
   }
 }

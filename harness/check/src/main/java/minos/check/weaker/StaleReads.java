@@ -1,7 +1,6 @@
 package minos.check.weaker;
 
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Validity;
@@ -65,7 +64,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             BoundedStaleness.isCompletedRead(baseChecker.model(), history, op)
                 && !isFinalRead.test(op);
     int firstFinalRead =
-        IntStream.range(0, history.size()).filter(isFinalRead).findFirst().orElse(history.size());
+        history.operations().filter(isFinalRead).findFirst().orElse(history.size());
     // A read is final by its field, not by its time: ordinary reads of a lagging node can occur
     // even after the first final read.
     Columns backdated =
@@ -77,7 +76,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             name(),
             "Even if reads may be stale: ",
             baseChecker.named(name()).check(backdated, budget));
-    boolean hasReads = IntStream.range(0, history.size()).anyMatch(isOkRead);
+    boolean hasReads = history.operations().anyMatch(isOkRead);
     boolean hasFinalReads = firstFinalRead < history.size();
     return verdict.validity() == Validity.VALID && hasReads && !hasFinalReads
         ? Verdict.unknown(

@@ -26,8 +26,7 @@ enum EdnKeyStyle {
         IntStream.range(0, columns.keys())
             .allMatch(key -> IndependentTuples.isKey(columns.keyAt(key)));
     boolean areCasArgumentsPairs =
-        IntStream.range(0, columns.size())
-            .noneMatch(operation -> isCasWithoutPair(columns, operation));
+        columns.operations().noneMatch(operation -> isCasWithoutPair(columns, operation));
     return areKeysValid && areCasArgumentsPairs ? TUPLES : FIELDS;
   }
 
@@ -55,9 +54,7 @@ enum EdnKeyStyle {
    * {@code [old new]}.
    */
   private static boolean isCasWithoutPair(Columns columns, int operation) {
-    String operationName = columns.fAt(columns.f(operation));
-    return operationName.equals("cas")
-        && !(columns.values().get(columns.argument(operation)) instanceof List<?> pair
-            && pair.size() == 2);
+    return columns.nameOf(operation).equals("cas")
+        && !(columns.argumentValue(operation) instanceof List<?> pair && pair.size() == 2);
   }
 }

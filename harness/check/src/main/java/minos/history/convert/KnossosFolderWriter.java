@@ -3,12 +3,10 @@ package minos.history.convert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.EmptyInitialValueDetector;
 import org.jspecify.annotations.Nullable;
@@ -31,15 +29,13 @@ public final class KnossosFolderWriter {
       throws IOException, NotRepresentableException {
     ConversionLosses losses = new ConversionLosses();
     boolean startsAsEmptyString =
-        IntStream.range(0, columns.fs()).anyMatch(f -> columns.fAt(f).equals("get"))
+        columns.operationNames().contains("get")
             && EmptyInitialValueDetector.isInitialValueEmptyString(columns);
-    int unusedProcess =
-        1 + IntStream.range(0, columns.size()).map(columns::process).max().orElse(0);
+    int unusedProcess = 1 + columns.operations().map(columns::process).max().orElse(0);
     Columns.ByKey byKey = columns.byKey();
     Set<String> usedNames = new HashSet<>();
     for (int object = 0; object < columns.keys(); object++) {
-      int[] events =
-          Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
+      int[] events = byKey.eventsOf(object);
       String name = fileName(columns.keyAt(object));
       while (usedNames.contains(name.toLowerCase(Locale.ROOT))) {
         name = name + "-" + object;

@@ -2,7 +2,6 @@ package minos.history.convert;
 
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.Op;
 
@@ -19,9 +18,10 @@ final class PorcupineKvWriter implements OpWriter {
   PorcupineKvWriter(Columns columns, ConversionLosses losses) {
     this.losses = losses;
     this.failedInvocations =
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .filter(columns::isFailed)
-            .mapToObj(operation -> columns.operation(operation).invocation().index())
+            .mapToObj(operation -> columns.invocationIndex(operation))
             .collect(Collectors.toSet());
   }
 

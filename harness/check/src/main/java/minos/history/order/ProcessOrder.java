@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import minos.history.Columns;
-import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.RecordedProcess;
@@ -54,8 +53,8 @@ public final class ProcessOrder {
   private Columns delayTiedInvocations() {
     Map<Integer, Integer> lastByClient = new HashMap<>();
     for (int event = 0; event < columns.events(); event++) {
-      int number = Events.operationOf(columns.event(event));
-      if (Events.isCompletion(columns.event(event))) {
+      int number = columns.operationAt(event);
+      if (!columns.isInvocationAt(event)) {
         if (invoked.get(number)) {
           complete(number, event);
         }

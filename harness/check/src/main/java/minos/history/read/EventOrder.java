@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
-import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.format.FieldNames;
@@ -111,9 +110,9 @@ final class EventOrder {
     recorded.earlyCompletions().forEach(fields::add);
     Columns columns = recorded.builder().columns();
     for (int event = 0; event < columns.events(); event++) {
-      int operation = Events.operationOf(columns.event(event));
+      int operation = columns.operationAt(event);
       boolean isInfo =
-          !Events.isInvocation(columns.event(event))
+          !columns.isInvocationAt(event)
               && !columns.isOk(operation)
               && !columns.isFailed(operation);
       if (!isInfo && !fields.add(columns.process(operation), columns.furtherFields(event))) {

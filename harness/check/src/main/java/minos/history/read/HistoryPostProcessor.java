@@ -71,7 +71,7 @@ final class HistoryPostProcessor {
         return;
       }
       for (int operation = 0; operation < columns.size(); operation++) {
-        if (columns.fAt(columns.f(operation)).equals("cas")) {
+        if (columns.nameOf(operation).equals("cas")) {
           int argument =
               joinFields(builder, columns.invoked(operation), columns.argument(operation));
           builder.setValue(columns.invoked(operation), argument);

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
@@ -54,7 +53,8 @@ final class ImplicitKeys {
       // new]].
       boolean isCertain =
           names.reading(ReadingOption.PAIRS).isPresent()
-              || IntStream.range(0, columns.size())
+              || columns
+                  .operations()
                   .map(columns::argument)
                   .anyMatch(it -> it == Values.NIL || columns.values().isList(it));
       if (!isCertain) {

@@ -6,10 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
-import minos.history.Events;
 import minos.history.Values;
 
 /**
@@ -30,17 +28,14 @@ final class MisplacedValues {
     this.builder = builder;
     columns = builder.columns();
     writes =
-        IntStream.range(0, columns.size())
-            .filter(operation -> names.contains(operationName(columns, operation)))
+        columns
+            .operations()
+            .filter(operation -> names.contains(columns.nameOf(operation)))
             .toArray();
   }
 
   private static boolean isWrite(Columns columns, int operation) {
-    return WRITES.contains(operationName(columns, operation));
-  }
-
-  private static String operationName(Columns columns, int operation) {
-    return columns.fAt(columns.f(operation));
+    return WRITES.contains(columns.nameOf(operation));
   }
 
   /** Moves the values; returns a warning if their source is a field. */
@@ -64,7 +59,7 @@ final class MisplacedValues {
   private static boolean allLackValues(Columns columns, Set<String> names) {
     boolean hasAny = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (names.contains(operationName(columns, operation))) {
+      if (names.contains(columns.nameOf(operation))) {
         if (columns.argument(operation) != Values.NIL) {
           return false;
         }
@@ -84,7 +79,7 @@ final class MisplacedValues {
       int invocationEvent = columns.invoked(operation);
       if (isWrite(columns, operation)) {
         candidateFields.retainAll(nonNullFields(invocationEvent));
-      } else if (READS.contains(operationName(columns, operation))) {
+      } else if (READS.contains(columns.nameOf(operation))) {
         candidateFields.removeAll(nonNullFields(invocationEvent));
       }
     }
@@ -93,7 +88,7 @@ final class MisplacedValues {
     }
     String fieldName = candidateFields.iterator().next();
     for (int eventIndex = 0; eventIndex < columns.events(); eventIndex++) {
-      int operation = Events.operationOf(columns.event(eventIndex));
+      int operation = columns.operationAt(eventIndex);
       int value =
           eventIndex == columns.invoked(operation)
               ? columns.argument(operation)

@@ -97,7 +97,7 @@ public final class OutcomeFlags {
 
   /** Takes the flags out of a completion, and applies those that have only one meaning. */
   private void collect(int operation) {
-    String f = columns.fAt(columns.f(operation));
+    String f = columns.nameOf(operation);
     int completion = columns.completed(operation);
     boolean wasOk = columns.isOk(operation);
     Map<String, Object> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -120,8 +120,7 @@ public final class OutcomeFlags {
     } else if (f.equals("cas") && swapped.or(() -> success).orElse(false)) {
       builder.setValue(completion, columns.argument(operation));
     }
-    boolean hasValue =
-        LOOKUPS.contains(f) && !isZero(columns.values().get(columns.result(operation)));
+    boolean hasValue = LOOKUPS.contains(f) && !isZero(columns.resultValue(operation));
     hasFoundValue |= hasValue;
     if (success.equals(Optional.of(true))) {
       namesWithTrue.add(f);

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -56,7 +55,7 @@ final class Refusals {
     Values values = builder.values();
     Map<String, Boolean> mayAnswerByName = new HashMap<>();
     for (int cas = 0; cas < columns.size(); cas++) {
-      if (!columns.isOk(cas) || !nameOf(cas, columns).equals("cas")) {
+      if (!columns.isOk(cas) || !columns.nameOf(cas).equals("cas")) {
         continue;
       }
       int completion = columns.completed(cas);
@@ -85,9 +84,10 @@ final class Refusals {
     int falseId = columns.values().find(false);
     int trueId = columns.values().find(true);
     Set<String> namesReturningTrue =
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .filter(operation -> columns.isOk(operation) && columns.result(operation) == trueId)
-            .mapToObj(operation -> nameOf(operation, columns))
+            .mapToObj(operation -> columns.nameOf(operation))
             .filter(REFUSABLE::contains)
             .collect(Collectors.toSet());
     for (int operation = 0; operation < columns.size(); operation++) {
@@ -97,7 +97,7 @@ final class Refusals {
       if (returnedFalse
           && !mayEchoArgument
           && !columns.furtherFields(columns.completed(operation)).containsKey("ok")) {
-        String f = nameOf(operation, columns);
+        String f = columns.nameOf(operation);
         if (f.equals("cas")) {
           markMismatch(builder, operation);
         } else if (namesReturningTrue.contains(f)) {
@@ -116,7 +116,7 @@ final class Refusals {
     List<Integer> answered = new ArrayList<>();
     boolean hasZero = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.isOk(operation) && nameOf(operation, columns).equals("cas")) {
+      if (columns.isOk(operation) && columns.nameOf(operation).equals("cas")) {
         if (columns.result(operation) != zero && columns.result(operation) != one) {
           return;
         }
@@ -140,9 +140,5 @@ final class Refusals {
       }
       builder.setValue(columns.completed(cas), columns.argument(cas));
     }
-  }
-
-  private static String nameOf(int operation, Columns columns) {
-    return columns.fAt(columns.f(operation));
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.aggregate.FinalReads;
@@ -40,8 +39,7 @@ public final class AggregateCheckInference {
   private AggregateCheckInference(Columns columns, JepsenTest test) {
     this.columns = columns;
     this.test = test;
-    int nameCount = columns.fs();
-    opNames = IntStream.range(0, nameCount).mapToObj(columns::fAt).collect(Collectors.toSet());
+    opNames = Set.copyOf(columns.operationNames());
   }
 
   /** The aggregate check for these operations, with its options; empty if a model may fit them. */
@@ -79,13 +77,10 @@ public final class AggregateCheckInference {
   }
 
   private boolean hasFailedWrite() {
-    return IntStream.range(0, columns.size())
+    return columns
+        .operations()
         .anyMatch(
-            operation -> columns.isFailed(operation) && operationName(operation).equals("write"));
-  }
-
-  private String operationName(int operation) {
-    return columns.fAt(columns.f(operation));
+            operation -> columns.isFailed(operation) && columns.nameOf(operation).equals("write"));
   }
 
   /** Null if no check fits. In each {@link #usesOnly}, only the first operation must occur. */
@@ -159,7 +154,7 @@ public final class AggregateCheckInference {
   private boolean hasSends() {
     return IntStream.range(0, Math.min(SAMPLE_SIZE, columns.size()))
         .anyMatch(operation ->
-            columns.values().get(columns.argument(operation)) instanceof List<?> steps
+            columns.argumentValue(operation) instanceof List<?> steps
                 && steps.stream().anyMatch(AggregateCheckInference::isSend));
   }
 
@@ -169,13 +164,14 @@ public final class AggregateCheckInference {
 
   /** The first non-nil results of the operations named {@code f}. */
   private List<@Nullable Object> sampleResults(String f) {
-    return IntStream.range(0, columns.size())
+    return columns
+        .operations()
         .filter(operation ->
             columns.isOk(operation)
                 && columns.result(operation) != Values.NIL
-                && operationName(operation).equals(f))
+                && columns.nameOf(operation).equals(f))
         .limit(SAMPLE_SIZE)
-        .<@Nullable Object>mapToObj(operation -> columns.values().get(columns.result(operation)))
+        .<@Nullable Object>mapToObj(operation -> columns.resultValue(operation))
         .toList();
   }
 
@@ -252,7 +248,7 @@ public final class AggregateCheckInference {
     Set<Object> writtenKeys = new HashSet<>();
     boolean hasMultiKeyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      Object argument = columns.values().get(columns.argument(operation));
+      Object argument = columns.argumentValue(operation);
       if (!(argument instanceof List<?> steps) || steps.isEmpty()) {
         return false;
       }

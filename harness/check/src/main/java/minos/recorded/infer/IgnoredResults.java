@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.proof.OperationFormatter;
 import minos.history.Columns;
@@ -93,7 +92,8 @@ public record IgnoredResults(Columns columns) {
 
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
     return describeFirst(
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .boxed()
             .filter(operation ->
                 columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
@@ -120,25 +120,24 @@ public record IgnoredResults(Columns columns) {
             .filter(update -> condition.test(Call.of(columns.operation(update)))));
   }
 
-  private String nameOf(int operation) {
-    return columns.fAt(columns.f(operation));
-  }
-
   /**
    * Finds a read of a value that was never written. In the workload {@code sequential}, a subkey
    * such as 4_1 counts as written if 4 was.
    */
   private Optional<String> findUnwrittenValue() {
     Set<String> writtenValues = new HashSet<>(Set.of(INITIAL_ROW));
-    IntStream.range(0, columns.size())
-        .forEach(operation ->
-            flatten(columns.values().get(columns.argument(operation))).forEach(writtenValues::add));
+    columns
+        .operations()
+        .forEach(
+            operation -> flatten(columns.argumentValue(operation)).forEach(writtenValues::add));
     return describeFirst(
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .boxed()
-            .filter(operation -> columns.isOk(operation) && nameOf(operation).endsWith("read"))
+            .filter(
+                operation -> columns.isOk(operation) && columns.nameOf(operation).endsWith("read"))
             .filter(read ->
-                flatten(columns.values().get(columns.result(read)))
+                flatten(columns.resultValue(read))
                     .anyMatch(value -> !wasWritten(value, writtenValues))));
   }
 

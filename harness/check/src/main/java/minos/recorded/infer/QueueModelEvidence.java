@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
-import minos.history.Events;
 
 /**
  * Guesses whether a queue is FIFO or a priority queue. Compares consecutive dequeues whose elements
@@ -48,9 +47,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     int fifoViolations = 0;
     int priorityViolations = 0;
     for (int event = 0; event < columns.events(); event++) {
-      int operation = Events.operationOf(columns.event(event));
+      int operation = columns.operationAt(event);
       int key = columns.key(operation);
-      if (Events.isInvocation(columns.event(event))) {
+      if (columns.isInvocationAt(event)) {
         previousDequeue[operation] = lastDequeueByQueue[key];
       } else if (enqueueOf[operation] != NONE) {
         lastDequeueByQueue[key] = operation;
@@ -120,12 +119,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
 
   /** The id of the operation name {@code dequeue}; an unused id if there is none. */
   private static int findDequeueNameId(Columns columns) {
-    int nameCount = columns.fs();
-    int dequeueNameId = 0;
-    while (dequeueNameId < nameCount && !columns.fAt(dequeueNameId).equals("dequeue")) {
-      dequeueNameId++;
-    }
-    return dequeueNameId;
+    return columns.operationNames().indexOf("dequeue");
   }
 
   /** Maps each successful dequeue to its element's enqueue; NONE unless there is exactly one. */

@@ -7,12 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minos.check.aggregate.FinalReads;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
-import minos.history.Events;
 import minos.history.Indices;
 import minos.history.Op;
 import minos.history.RecordedProcess;
@@ -89,8 +87,8 @@ public final class UnusedInput {
       if (fields.isEmpty()) {
         continue;
       }
-      int operation = Events.operationOf(columns.event(event));
-      boolean isInvocation = Events.isInvocation(columns.event(event));
+      int operation = columns.operationAt(event);
+      boolean isInvocation = columns.isInvocationAt(event);
       int valueId = isInvocation ? columns.argument(operation) : columns.result(operation);
       fields.forEach((name, fieldValue) -> {
         // An error is expected if the operation failed or timed out.
@@ -112,7 +110,8 @@ public final class UnusedInput {
   /** An error message if the history has writes but no values at all. */
   public static Optional<String> noValuesError(Columns columns) {
     boolean allNil =
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .allMatch(operation ->
                 columns.argument(operation) == Values.NIL
                     && (!columns.isOk(operation) || columns.result(operation) == Values.NIL));

@@ -94,9 +94,8 @@ record UpdateResults(
 
   /** Whether the result is just an acknowledgement, such as "ok". */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet writtenValueIds) {
-    String operationName = columns.fAt(columns.f(update));
-    String result =
-        String.valueOf(columns.values().get(columns.result(update))).toLowerCase(Locale.ROOT);
+    String operationName = columns.nameOf(update);
+    String result = String.valueOf(columns.resultValue(update)).toLowerCase(Locale.ROOT);
     if (!ACKNOWLEDGEMENTS.contains(result)) {
       return false;
     }
@@ -112,7 +111,7 @@ record UpdateResults(
    * append instead, which ends with the argument.
    */
   private static boolean returnsOldString(Columns columns, int append) {
-    return columns.values().get(columns.result(append)) instanceof String text
-        && !text.endsWith(String.valueOf(columns.values().get(columns.argument(append))));
+    return columns.resultValue(append) instanceof String text
+        && !text.endsWith(String.valueOf(columns.argumentValue(append)));
   }
 }

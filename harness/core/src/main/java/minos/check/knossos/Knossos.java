@@ -2,7 +2,6 @@ package minos.check.knossos;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
@@ -70,9 +69,7 @@ public final class Knossos implements AutoCloseable {
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> keyVerdicts = new ArrayList<>();
     for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
-      int[] events =
-          Arrays.copyOfRange(
-              byKey.events(), byKey.starts()[keyIndex], byKey.starts()[keyIndex + 1]);
+      int[] events = byKey.eventsOf(keyIndex);
       Object key = columns.keyAt(keyIndex);
       String verdictName = key == null ? NAME : NAME + " key " + key;
       long spentMillis = (budget.nanoClock().getAsLong() - startNanos) / 1_000_000;

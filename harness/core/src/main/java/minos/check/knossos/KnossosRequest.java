@@ -130,7 +130,7 @@ final class KnossosRequest {
 
   private KnossosOperation translateOperation(Operation operation, boolean hasResult)
       throws UnsupportedByKnossosException {
-    Object argument = operation.invocation().value();
+    Object argument = operation.argument();
     Call call =
         hasResult
             ? Call.of(operation)

@@ -21,7 +21,6 @@ import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.Columns;
-import minos.history.Events;
 import minos.history.Operation;
 import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +82,7 @@ public final class IsolationChecker implements Checker {
     List<Verdict> verdicts = new ArrayList<>();
     for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
       Object keyName = columns.keyAt(keyIndex);
-      IntStream operations =
-          IntStream.range(byKey.starts()[keyIndex], byKey.starts()[keyIndex + 1])
-              .map(at -> byKey.events()[at])
-              .filter(Events::isInvocation)
-              .map(Events::operationOf);
+      IntStream operations = byKey.operationsOf(keyIndex);
       String checkerName = keyName == null ? name() : name() + " key " + keyName;
       verdicts.add(
           isTimedOut.getAsBoolean()

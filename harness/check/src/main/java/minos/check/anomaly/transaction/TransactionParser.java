@@ -128,6 +128,6 @@ public final class TransactionParser {
 
   private IllegalArgumentException badInput(int operation, String why) {
     return new IllegalArgumentException(
-        "at index %d, %s".formatted(columns.operation(operation).invocation().index(), why));
+        "at index %d, %s".formatted(columns.invocationIndex(operation), why));
   }
 }

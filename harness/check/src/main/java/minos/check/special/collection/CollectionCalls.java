@@ -59,7 +59,7 @@ record CollectionCalls(
       } else if (!f.equals("read")) {
         return Optional.empty();
       } else if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
-        if (!(columns.values().get(columns.result(op)) instanceof List<?> list)) {
+        if (!(columns.resultValue(op) instanceof List<?> list)) {
           return Optional.empty();
         }
         readsWithDuplicate.set(call, new HashSet<>(list).size() < list.size());
@@ -171,7 +171,7 @@ record CollectionCalls(
 
   private @Nullable Object resultOf(int call) {
     Columns columns = calls.columns();
-    return columns.values().get(columns.result(calls.op()[call]));
+    return columns.resultValue(calls.op()[call]);
   }
 
   /** The contradiction for a read of an element whose add had not begun. */
@@ -247,7 +247,7 @@ record CollectionCalls(
       IntStream.of(addsByElement[elementByCall[secondCall]]).forEach(contradictingCalls::set);
       return new Contradiction(
           contradictingCalls,
-          new Certificate.UnwrittenValue(first, second.invocation().value(), List.of(second)));
+          new Certificate.UnwrittenValue(first, second.argument(), List.of(second)));
     }
     return Contradiction.of(
         new Certificate.Misordered(first, second, calls.operation(provingRead)),

@@ -234,7 +234,7 @@ public final class ElementwiseSetSearch {
       written[number] = writtenOf(number);
     }
     Columns columns = elementCalls.columns();
-    Object element = columns.values().get(columns.argument(elementCalls.op()[0]));
+    Object element = columns.argumentValue(elementCalls.op()[0]);
     return new RegisterTransitions(
         expected,
         written,

@@ -70,7 +70,7 @@ public record FixedIncrementCounterAlgorithm(
         }
         observedAdds[call] = NO_RESULT;
         if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
-          if (!(columns.values().get(columns.result(op)) instanceof Long count)) {
+          if (!(columns.resultValue(op) instanceof Long count)) {
             return Optional.empty();
           }
           observedAdds[call] = impliedAdditions(count, initial, increment);
@@ -82,8 +82,8 @@ public record FixedIncrementCounterAlgorithm(
 
   private static Optional<Long> addedAmount(Columns columns, int op) {
     try {
-      String operationName = columns.fAt(columns.f(op));
-      return Counter.added(operationName, columns.values().get(columns.argument(op)));
+      String operationName = columns.nameOf(op);
+      return Counter.added(operationName, columns.argumentValue(op));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Optional.of(0L); // A malformed amount: 0 makes of() decline this history.
     }

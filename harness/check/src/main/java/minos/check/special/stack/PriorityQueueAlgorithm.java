@@ -73,7 +73,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     for (int value = 0; value < priority.length; value++) {
       int enqueue = valueCalls.putByValue()[value];
       if (enqueue != NO_CALL) {
-        Object argument = columns.values().get(columns.argument(valueCalls.calls().op()[enqueue]));
+        Object argument = columns.argumentValue(valueCalls.calls().op()[enqueue]);
         if (!(argument instanceof Long number)) {
           return Optional.empty();
         }

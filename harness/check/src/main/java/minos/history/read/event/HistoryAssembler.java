@@ -117,7 +117,6 @@ public final class HistoryAssembler {
   }
 
   /** Adds a client's op whose name, key, value and extra fields are given as value ids. */
-  @SuppressWarnings("unchecked") // extra fields have string keys
   public Outcome add(
       long index, long time, int process, Op.Type type, int name, int key, int value, int extra) {
     Optional<String> problem = lateInvocationProblem(type);
@@ -128,19 +127,7 @@ public final class HistoryAssembler {
       numbering.advanceTo(index, time);
       return Outcome.ADDED;
     }
-    Values values = values();
-    Map<String, Object> extraFields =
-        values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
-    rejectedOp =
-        new Op(
-            index,
-            time,
-            process,
-            type,
-            String.valueOf(values.get(name)),
-            values.get(key),
-            values.get(value),
-            extraFields);
+    rejectedOp = builder.toOp(index, time, process, type, name, key, value, extra);
     rejectReason = problem.get();
     return Outcome.REJECTED;
   }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.Checker;
 import minos.check.Counterexample;
@@ -22,7 +21,6 @@ import minos.check.proof.Certificate;
 import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
 import minos.history.Columns;
-import minos.history.Events;
 import minos.model.Counter;
 import minos.model.Model;
 import minos.model.MultiRegister;
@@ -74,12 +72,12 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     Map<String, Object> initialValues = new TreeMap<>();
     Set<String> seenRegisters = new HashSet<>();
     for (int event = 0; event < columns.events(); event++) {
-      int operation = Events.operationOf(columns.event(event));
+      int operation = columns.operationAt(event);
       if (!columns.isOk(operation)) {
         continue;
       }
       // A write counts from its completion, and a read from its invocation.
-      boolean isCompletion = Events.isCompletion(columns.event(event));
+      boolean isCompletion = !columns.isInvocationAt(event);
       if (isCompletion) {
         registerValuePairs(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
@@ -121,7 +119,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       registerValuePairs(columns.argument(operation), "w").forEach(written::add);
     }
     return mostFrequent(
-        IntStream.range(0, columns.size())
+        columns
+            .operations()
             .filter(columns::isOk)
             .boxed()
             .flatMap(operation -> registerValuePairs(columns.result(operation), "r"))
