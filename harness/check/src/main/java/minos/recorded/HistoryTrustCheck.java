@@ -54,7 +54,7 @@ public final class HistoryTrustCheck {
         isInvalid
             ? "Skipped lines may have caused this violation (%s). Fix them and check again."
             : "Skipped lines may hide a violation (%s). Fix them and check again.";
-    return withDoubt(verdict, Reason.of(why).formatted(missingEvents.describe()));
+    return withDoubt(verdict, Reason.format(why, missingEvents.describe()));
   }
 
   /** Turns a valid verdict into unknown if the store did not answer every transaction step. */

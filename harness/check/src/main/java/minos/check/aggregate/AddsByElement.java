@@ -63,9 +63,7 @@ final class AddsByElement {
               ? Optional.of(Reason.of(" twice"))
               : whyImpossible(element, read).map(why -> Reason.of(", ", why));
       if (problem.isPresent()) {
-        findings.addViolationOrNote(
-            Reason.of("%s found %s%s.").formatted(history.describe(read), element, problem.get()),
-            read);
+        findings.reportOrNote("%s found %s%s.", history.describe(read), element, problem.get());
         return;
       }
     }
@@ -78,11 +76,11 @@ final class AddsByElement {
     }
     Integer possibleAdd = firstPossibleAdd.get(element);
     if (possibleAdd == null) {
-      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(attempt)));
+      return Optional.of(Reason.format("but its add failed: %s", history.describe(attempt)));
     }
     return history.invokedAt(possibleAdd) > history.completedAt(read)
         ? Optional.of(
-            Reason.of("but it was added only later: %s").formatted(history.describe(possibleAdd)))
+            Reason.format("but it was added only later: %s", history.describe(possibleAdd)))
         : Optional.empty();
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,29 +100,23 @@ final class BankCheck {
 
   private void checkSameTotal(int read, int firstRead) {
     if (sum(read).compareTo(sum(firstRead)) != 0) {
-      findings.addViolation(
-          Reason.of("%s found a total of %s, but %s found %s.")
-              .formatted(
-                  history.describe(read),
-                  sum(read).toPlainString(),
-                  history.describe(firstRead),
-                  sum(firstRead).toPlainString()),
-          read,
-          firstRead);
+      findings.report(
+          "%s found a total of %s, but %s found %s.",
+          history.describe(read),
+          sum(read).toPlainString(),
+          history.describe(firstRead),
+          sum(firstRead).toPlainString());
     }
   }
 
   private void checkSameAccounts(int read, int firstRead) {
     if (!balances(read).keySet().equals(balances(firstRead).keySet())) {
-      findings.addViolationOrNote(
-          Reason.of("%s found the accounts %s, but %s found %s.")
-              .formatted(
-                  history.describe(read),
-                  balances(read).keySet(),
-                  history.describe(firstRead),
-                  balances(firstRead).keySet()),
-          read,
-          firstRead);
+      findings.reportOrNote(
+          "%s found the accounts %s, but %s found %s.",
+          history.describe(read),
+          balances(read).keySet(),
+          history.describe(firstRead),
+          balances(firstRead).keySet());
     }
   }
 
@@ -149,7 +142,6 @@ final class BankCheck {
   }
 
   private void reportViolation(int read, String problem) {
-    findings.addViolation(
-        Reason.of("%s found that %s.").formatted(history.describe(read), problem), read);
+    findings.report("%s found that %s.", history.describe(read), problem);
   }
 }

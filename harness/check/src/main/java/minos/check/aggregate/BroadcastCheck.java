@@ -100,15 +100,14 @@ final class BroadcastCheck {
     if (!missing.isEmpty()) {
       int provingOperation = missing.getFirst().getValue();
       findings.addViolation(
-          Reason.of(
-                  "%s never received %s. For example, %s was certainly sent by %s, but %s did not"
-                      + " find it there.")
-              .formatted(
-                  finalValue.node(),
-                  ObjectHistory.summarize(missing.stream().map(Map.Entry::getKey).toList()),
-                  missing.getFirst().getKey(),
-                  history.describe(provingOperation),
-                  history.describe(read)),
+          Reason.format(
+              "%s never received %s. For example, %s was certainly sent by %s, but %s did not"
+                  + " find it there.",
+              finalValue.node(),
+              ObjectHistory.summarize(missing.stream().map(Map.Entry::getKey).toList()),
+              missing.getFirst().getKey(),
+              history.describe(provingOperation),
+              history.describe(read)),
           read,
           provingOperation);
     }

@@ -19,6 +19,7 @@ import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.Operation;
+import org.jspecify.annotations.Nullable;
 
 /** Collects one check's violations, doubts (which make the verdict unknown) and notes. */
 public final class CheckFindings {
@@ -47,7 +48,7 @@ public final class CheckFindings {
   /**
    * Creates empty findings.
    *
-   * @param strict whether {@link #addViolationOrNote} adds a violation instead of a note
+   * @param strict whether {@link #reportOrNote} adds a violation instead of a note
    */
   public CheckFindings(ObjectHistory history, boolean strict) {
     this.history = history;
@@ -64,7 +65,31 @@ public final class CheckFindings {
   }
 
   /**
-   * Adds a violation; operations are given by index.
+   * Adds a violation that consists of the operations that its sentence {@linkplain
+   * ObjectHistory#describe describes}. The first of them is the one that contradicts the others.
+   */
+  public void report(String format, @Nullable Object... arguments) {
+    reportAnomaly(DEFAULT_ANOMALY, Reason.format(format, arguments));
+  }
+
+  /** Like {@link #report} in strict mode, and otherwise adds a note. */
+  public void reportOrNote(String format, @Nullable Object... arguments) {
+    if (strict) {
+      report(format, arguments);
+    } else {
+      firstTolerated = firstTolerated.or(() -> Optional.of(Reason.format(format, arguments)));
+      toleratedCount++;
+    }
+  }
+
+  /** Like {@link #report}, for a check that distinguishes several anomalies. */
+  public void reportAnomaly(String anomaly, Reason sentence) {
+    int[] described = sentence.references().mapToInt(history::operationOf).toArray();
+    addViolation(anomaly, sentence, described[0], described);
+  }
+
+  /**
+   * Adds a violation whose operations are not just those that its sentence describes.
    *
    * @param offender the operation that contradicts the others
    */
@@ -88,16 +113,6 @@ public final class CheckFindings {
           new Counterexample(history.operation(offender), /* possible= */ List.of(), certificate));
     }
     violations.add(sentence);
-  }
-
-  /** Adds a violation in strict mode, and otherwise a note. */
-  public void addViolationOrNote(Reason sentence, int offender, int... others) {
-    if (strict) {
-      addViolation(sentence, offender, others);
-    } else {
-      firstTolerated = firstTolerated.or(() -> Optional.of(sentence));
-      toleratedCount++;
-    }
   }
 
   public void addDoubt(String sentence) {
@@ -132,9 +147,9 @@ public final class CheckFindings {
     reasons.addAll(notes);
     firstTolerated.ifPresent(first ->
         reasons.add(
-            Reason.of("A violation only with :strict%s: %s")
-                .formatted(
-                    toleratedCount == 1 ? "" : " (%,d times)".formatted(toleratedCount), first)));
+            Reason.format(
+                "A violation only with :strict%s: %s",
+                toleratedCount == 1 ? "" : " (%,d times)".formatted(toleratedCount), first)));
     // One sub-verdict per additional anomaly, so that an already known bug cannot hide a new one.
     List<Verdict> otherAnomalies =
         counterexamples.values().stream()
@@ -176,8 +191,7 @@ public final class CheckFindings {
     for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).findCycles(/* maxCycles= */ 1)) {
       List<Integer> operations = found.transactions();
       addViolation(
-          Reason.of(format)
-              .formatted(Reason.join(", ", operations.stream().map(describe).toList())),
+          Reason.format(format, Reason.join(", ", operations.stream().map(describe).toList())),
           /* offender= */ Collections.max(operations),
           operations.stream().mapToInt(Integer::intValue).toArray());
     }

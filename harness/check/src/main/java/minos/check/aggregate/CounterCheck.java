@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import minos.check.proof.Reason;
 import minos.history.Events;
 import minos.model.Counter;
 import org.jspecify.annotations.Nullable;
@@ -90,10 +89,9 @@ final class CounterCheck {
     long lowerBound = Math.addExact(acknowledgedAtStart.positive(), attemptedSum.negative());
     long upperBound = Math.addExact(acknowledgedAtStart.negative(), attemptedSum.positive());
     if (value < lowerBound || value > upperBound) {
-      findings.addViolation(
-          Reason.of("%s found %,d, but the additions by then sum up to between %,d and %,d.")
-              .formatted(history.describe(read), value, lowerBound, upperBound),
-          read);
+      findings.report(
+          "%s found %,d, but the additions by then sum up to between %,d and %,d.",
+          history.describe(read), value, lowerBound, upperBound);
     }
   }
 

@@ -3,7 +3,6 @@ package minos.check.aggregate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that each {@code echo} returns the payload that it sent. */
@@ -16,10 +15,9 @@ final class EchoCheck {
     int[] answered = history.operations().filter(history::isOk).toArray();
     for (int echo : answered) {
       if (!isEchoed(history.argument(echo), history.result(echo))) {
-        findings.addViolation(
-            Reason.of("%s sent %s, but got %s back.")
-                .formatted(history.describe(echo), history.argument(echo), history.result(echo)),
-            echo);
+        findings.report(
+            "%s sent %s, but got %s back.",
+            history.describe(echo), history.argument(echo), history.result(echo));
       }
     }
     long unanswered =

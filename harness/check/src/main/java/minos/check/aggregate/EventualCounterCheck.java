@@ -78,10 +78,9 @@ final class EventualCounterCheck {
     }
     long value = CounterCheck.counterValue(history, read, history.result(read));
     if (value < lowerBound || value > upperBound) {
-      findings.addViolation(
-          Reason.of("%s found %,d, but the additions begun by then sum up to between %,d and %,d.")
-              .formatted(history.describe(read), value, lowerBound, upperBound),
-          read);
+      findings.report(
+          "%s found %,d, but the additions begun by then sum up to between %,d and %,d.",
+          history.describe(read), value, lowerBound, upperBound);
     }
   }
 
@@ -98,8 +97,9 @@ final class EventualCounterCheck {
         findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
       } else if (!isPossibleIfKnown.get()) {
         findings.addViolation(
-            Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
-                .formatted(finalValue.node(), value, acknowledgedSum, describeUnknownRange()),
+            Reason.format(
+                "%s has %,d in the end, but the acknowledged additions sum up to %,d%s.",
+                finalValue.node(), value, acknowledgedSum, describeUnknownRange()),
             finalValue.read());
       }
     }

@@ -101,10 +101,9 @@ final class LongForkCheck {
         .filter(seen -> !isWritten(seen.getKey(), seen.getValue()))
         .findFirst()
         .ifPresent(seen ->
-            findings.addViolationOrNote(
-                Reason.of("%s read %s as %s, which nobody wrote.")
-                    .formatted(history.describe(operation), seen.getKey(), seen.getValue()),
-                operation));
+            findings.reportOrNote(
+                "%s read %s as %s, which nobody wrote.",
+                history.describe(operation), seen.getKey(), seen.getValue()));
   }
 
   private boolean isWritten(Object key, Object value) {
@@ -160,12 +159,12 @@ final class LongForkCheck {
         int first = Math.min(smallerRead.operation(), largerRead.operation());
         int second = Math.max(smallerRead.operation(), largerRead.operation());
         findings.addViolation(
-            Reason.of("%s saw the write of %s but not that of %s; %s saw them the other way round.")
-                .formatted(
-                    history.describe(largerRead.operation()),
-                    keySeenOnlyBy(largerRead, smallerRead),
-                    keySeenOnlyBy(smallerRead, largerRead),
-                    history.describe(smallerRead.operation())),
+            Reason.format(
+                "%s saw the write of %s but not that of %s; %s saw them the other way round.",
+                history.describe(largerRead.operation()),
+                keySeenOnlyBy(largerRead, smallerRead),
+                keySeenOnlyBy(smallerRead, largerRead),
+                history.describe(smallerRead.operation())),
             second,
             first);
         return;
@@ -185,13 +184,13 @@ final class LongForkCheck {
         if (firstRead != null
             && !Objects.equals(firstRead.valuesByKey().get(key), read.valuesByKey().get(key))) {
           findings.addDoubt(
-              Reason.of("%s read %s as %s, but %s read it as %s; write each key only once.")
-                  .formatted(
-                      history.describe(firstRead.operation()),
-                      key,
-                      firstRead.valuesByKey().get(key),
-                      history.describe(read.operation()),
-                      read.valuesByKey().get(key)));
+              Reason.format(
+                  "%s read %s as %s, but %s read it as %s; write each key only once.",
+                  history.describe(firstRead.operation()),
+                  key,
+                  firstRead.valuesByKey().get(key),
+                  history.describe(read.operation()),
+                  read.valuesByKey().get(key)));
           return;
         }
       }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import minos.check.proof.Reason;
+import minos.check.proof.Reference;
 import minos.history.Columns;
 import minos.history.Events;
 import minos.history.Operation;
@@ -137,6 +138,21 @@ public record ObjectHistory(Columns columns, int[] events) {
   /** Formats an operation, such as {@code process 3's read (ops 12-17)}. */
   public Reason describe(int operation) {
     return Reason.ofOperation(operation(operation), f(operation), /* remark= */ "");
+  }
+
+  /** The operation that a reference in the result of {@link #describe} stands for. */
+  int operationOf(Reference reference) {
+    int low = 0;
+    int high = columns.size() - 1;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (columns.invocationIndex(middle) < reference.index()) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /**

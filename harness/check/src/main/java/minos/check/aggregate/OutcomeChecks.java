@@ -59,12 +59,9 @@ final class OutcomeChecks {
     byType.forEach((type, operations) -> {
       int count = operations.size();
       Reason sentence =
-          Reason.of("Clients threw %s %,d %s, first in %s.")
-              .formatted(
-                  type,
-                  count,
-                  count == 1 ? "time" : "times",
-                  history.describe(operations.getFirst()));
+          Reason.format(
+              "Clients threw %s %,d %s, first in %s.",
+              type, count, count == 1 ? "time" : "times", history.describe(operations.getFirst()));
       if (strict) {
         findings.addDoubt(sentence);
       } else {

@@ -134,10 +134,10 @@ final class QueueChecks {
       return;
     }
     Reason sentence =
-        Reason.of("%s returned %s, %s.")
-            .formatted(history.describe(operation), element, whyImpossible(element));
+        Reason.format(
+            "%s returned %s, %s.", history.describe(operation), element, whyImpossible(element));
     if (isAllowedByJepsen) {
-      findings.addViolationOrNote(sentence, operation);
+      findings.reportOrNote("%s", sentence);
     } else {
       findings.addViolation(sentence, operation);
     }
@@ -264,9 +264,8 @@ final class QueueChecks {
       hint =
           " Dequeues of unknown outcome (%,d) may have taken some.".formatted(unknownDequeueCount);
     }
-    findings.addViolation(
-        Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")
-            .formatted(ObjectHistory.summarize(lost), history.describe(lostEnqueue), hint),
-        lostEnqueue);
+    findings.report(
+        "Never dequeued: %s. The first was enqueued by %s.%s",
+        ObjectHistory.summarize(lost), history.describe(lostEnqueue), hint);
   }
 }

@@ -44,8 +44,7 @@ final class SetCheck {
     int lastRead = reads.getLast();
     if (history.resultList(lastRead).isEmpty()) {
       findings.addDoubt(
-          Reason.of("Not checked: the last read, %s, found nil.")
-              .formatted(history.describe(lastRead)));
+          Reason.format("Not checked: the last read, %s, found nil.", history.describe(lastRead)));
       return;
     }
     Set<Object> finalElements = new HashSet<>(history.resultList(lastRead).get());
@@ -68,17 +67,16 @@ final class SetCheck {
     boolean readTooEarly =
         lost.values().stream().allMatch(add -> history.completedAt(add) > history.invokedAt(read));
     findings.addViolation(
-        Reason.of(
-                "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its"
-                    + " element.%s")
-            .formatted(
-                ObjectHistory.summarize(List.copyOf(lost.keySet())),
-                history.describe(firstLostAdd),
-                history.describe(read),
-                readTooEarly
-                    ? " But that read began before the add was acknowledged, so the set may be"
-                        + " right: end the test with a read that begins after all adds."
-                    : ""),
+        Reason.format(
+            "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its"
+                + " element.%s",
+            ObjectHistory.summarize(List.copyOf(lost.keySet())),
+            history.describe(firstLostAdd),
+            history.describe(read),
+            readTooEarly
+                ? " But that read began before the add was acknowledged, so the set may be"
+                    + " right: end the test with a read that begins after all adds."
+                : ""),
         read,
         firstLostAdd);
   }
@@ -88,10 +86,9 @@ final class SetCheck {
     List<Object> unexpected =
         finalElements.stream().filter(element -> !additions.wasAttempted(element)).toList();
     if (!unexpected.isEmpty()) {
-      findings.addViolation(
-          Reason.of("The last read, %s, found %s that nobody tried to add.")
-              .formatted(history.describe(read), ObjectHistory.summarize(unexpected)),
-          read);
+      findings.report(
+          "The last read, %s, found %s that nobody tried to add.",
+          history.describe(read), ObjectHistory.summarize(unexpected));
     }
     return !unexpected.isEmpty();
   }

@@ -219,10 +219,10 @@ final class SetFullCheck {
         .findFirst()
         .ifPresent(finalValue ->
             findings.addNote(
-                Reason.of(
-                        "A violation only with --checks broadcast: %s is a final read, and still"
-                            + " lacks some.")
-                    .formatted(history.describe(finalValue.read()))));
+                Reason.format(
+                    "A violation only with --checks broadcast: %s is a final read, and still"
+                        + " lacks some.",
+                    history.describe(finalValue.read()))));
   }
 
   /** The first read that began after the element was known but missed it. */
@@ -241,13 +241,13 @@ final class SetFullCheck {
   private void reportViolation(String label, List<ElementTrace> traces, int read) {
     ElementTrace first = traces.getFirst();
     findings.addViolation(
-        Reason.of("%s: %s. %s was certainly there after %s, but %s did not find it.")
-            .formatted(
-                label,
-                ObjectHistory.summarize(elements(traces)),
-                first.element,
-                history.describe(first.provenBy),
-                history.describe(read)),
+        Reason.format(
+            "%s: %s. %s was certainly there after %s, but %s did not find it.",
+            label,
+            ObjectHistory.summarize(elements(traces)),
+            first.element,
+            history.describe(first.provenBy),
+            history.describe(read)),
         read,
         first.provenBy);
   }

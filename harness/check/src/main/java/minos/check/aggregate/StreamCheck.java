@@ -59,10 +59,7 @@ final class StreamCheck {
       if (publish == null
           || history.isFailed(publish)
           || history.invokedAt(publish) > history.completedAt(fetch)) {
-        findings.addViolation(
-            Reason.of("%s got %s, which nobody had published.")
-                .formatted(history.describe(fetch), message),
-            fetch);
+        findings.report("%s got %s, which nobody had published.", history.describe(fetch), message);
         return false;
       }
       delivered.add(publish);
@@ -126,22 +123,23 @@ final class StreamCheck {
         missing.stream().filter(it -> history.isOk(it) && history.completedAt(it) < end).toList();
     if (latest != null && !skipped.isEmpty()) {
       findings.addViolation(
-          Reason.of("%s got %s, but that process never got %s, acknowledged earlier.%s")
-              .formatted(
-                  history.describe(latest.getValue()),
-                  history.argument(latest.getKey()),
-                  summarize(skipped),
-                  delivered.containsAll(skipped)
-                      ? " If consumers share the messages, use --fields"
-                          + " enqueue=publish,drain=fetch."
-                      : ""),
+          Reason.format(
+              "%s got %s, but that process never got %s, acknowledged earlier.%s",
+              history.describe(latest.getValue()),
+              history.argument(latest.getKey()),
+              summarize(skipped),
+              delivered.containsAll(skipped)
+                  ? " If consumers share the messages, use --fields"
+                      + " enqueue=publish,drain=fetch."
+                  : ""),
           latest.getValue(),
           skipped.getFirst(),
           latest.getKey());
     } else if (!missing.isEmpty() && !history.isUnknown(fetches.getLast())) {
       findings.addDoubt(
-          Reason.of("After %s, that process still lacked %s, which may be lost or late.")
-              .formatted(history.describe(fetches.getLast()), summarize(missing)));
+          Reason.format(
+              "After %s, that process still lacked %s, which may be lost or late.",
+              history.describe(fetches.getLast()), summarize(missing)));
     }
   }
 

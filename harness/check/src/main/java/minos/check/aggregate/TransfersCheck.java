@@ -125,14 +125,10 @@ final class TransfersCheck {
         long balance = readBalances.getOrDefault(lowerBound.getKey(), 0L);
         if (balance < lowerBound.getValue()) {
           findings.addViolation(
-              Reason.of(
-                      "%s found %d in account %d, which only receives, but transfers of %d to it"
-                          + " had been acknowledged before.")
-                  .formatted(
-                      history.describe(operation),
-                      balance,
-                      lowerBound.getKey(),
-                      lowerBound.getValue()),
+              Reason.format(
+                  "%s found %d in account %d, which only receives, but transfers of %d to it"
+                      + " had been acknowledged before.",
+                  history.describe(operation), balance, lowerBound.getKey(), lowerBound.getValue()),
               operation,
               lastDepositByAccount.getOrDefault(lowerBound.getKey(), operation));
           return;
@@ -167,25 +163,22 @@ final class TransfersCheck {
     long upperBound = sum(deposits.stream().filter(it -> !history.isFailed(it)).toList());
     long finalBalance = balance(read, account);
     if (finalBalance < 0 && acknowledged.isEmpty()) {
-      findings.addViolation(
-          Reason.of("%s found %d in account %d, which only receives.")
-              .formatted(history.describe(read), finalBalance, account),
-          read);
+      findings.report(
+          "%s found %d in account %d, which only receives.",
+          history.describe(read), finalBalance, account);
     } else if (finalBalance < lowerBound) {
       findings.addViolation(
-          Reason.of(
-                  "%s found %d in account %d, which only receives, but transfers of %d to it were"
-                      + " acknowledged: some are lost.")
-              .formatted(history.describe(read), finalBalance, account, lowerBound),
+          Reason.format(
+              "%s found %d in account %d, which only receives, but transfers of %d to it were"
+                  + " acknowledged: some are lost.",
+              history.describe(read), finalBalance, account, lowerBound),
           read,
           acknowledged.getLast());
     } else if (finalBalance > upperBound) {
-      findings.addViolation(
-          Reason.of(
-                  "%s found %d in account %d, but transfers of at most %d to it took effect: one"
-                      + " was repeated, or applied although it had failed.")
-              .formatted(history.describe(read), finalBalance, account, upperBound),
-          read);
+      findings.report(
+          "%s found %d in account %d, but transfers of at most %d to it took effect: one"
+              + " was repeated, or applied although it had failed.",
+          history.describe(read), finalBalance, account, upperBound);
     } else if (finalBalance < sum(acknowledgedBeforeRead)) {
       findings.addDoubt(
           "Account %d lacks a transfer that was acknowledged shortly before the last read; it may be lost, or only late."

@@ -3,7 +3,6 @@ package minos.check.aggregate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that {@code generate} returns no id twice. */
@@ -24,14 +23,9 @@ final class UniqueIdsCheck {
       }
       duplicates++;
       if (duplicates <= SHOWN_MAX) {
-        findings.addViolation(
-            Reason.of("%s returned %s, like %s.")
-                .formatted(
-                    history.describe(operation),
-                    history.result(operation),
-                    history.describe(firstUse)),
-            operation,
-            firstUse);
+        findings.report(
+            "%s returned %s, like %s.",
+            history.describe(operation), history.result(operation), history.describe(firstUse));
       }
     }
     if (duplicates > SHOWN_MAX) {

@@ -217,8 +217,9 @@ record ObjectCheck(
   private static Counterexample noOrderCounterexample(
       Operation refused, String orderSource, List<Operation> core) {
     Reason explanation =
-        Reason.of("%s, and %s does not fit it.")
-            .formatted(orderSource, Reason.ofOperation(refused, refused.f(), /* remark= */ ""));
+        Reason.format(
+            "%s, and %s does not fit it.",
+            orderSource, Reason.ofOperation(refused, refused.f(), /* remark= */ ""));
     return new Counterexample(
         refused,
         /* possible= */ List.of(),

@@ -41,14 +41,14 @@ public record LinearizabilityViolation(
   }
 
   public Reason reason() {
-    return Reason.of("No order explains this result: %s%s%s.")
-        .formatted(
-            hasCustomModel
-                ? OperationFormatter.genericPhrase(refused)
-                : OperationFormatter.phrase(refused),
-            refused.key() == null ? "" : " on key " + refused.key(),
-            possibleStates.isEmpty()
-                ? ""
-                : "; the state could be " + String.join(", ", possibleStates));
+    return Reason.format(
+        "No order explains this result: %s%s%s.",
+        hasCustomModel
+            ? OperationFormatter.genericPhrase(refused)
+            : OperationFormatter.phrase(refused),
+        refused.key() == null ? "" : " on key " + refused.key(),
+        possibleStates.isEmpty()
+            ? ""
+            : "; the state could be " + String.join(", ", possibleStates));
   }
 }

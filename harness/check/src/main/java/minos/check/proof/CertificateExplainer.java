@@ -47,10 +47,10 @@ final class CertificateExplainer {
     List<Reason> lines = new ArrayList<>(List.of(describe(certificate.reader())));
     certificate.writes().forEach(write -> lines.add(describe(write)));
     lines.add(
-        Reason.of(
-                "No operation, not even one of unknown outcome, had %s %s by then, and the object"
-                    + " did not begin with it.")
-            .formatted(OperationFormatter.verbForWrite(certificate), value(certificate.value())));
+        Reason.format(
+            "No operation, not even one of unknown outcome, had %s %s by then, and the object"
+                + " did not begin with it.",
+            OperationFormatter.verbForWrite(certificate), value(certificate.value())));
     return lines;
   }
 
@@ -58,49 +58,47 @@ final class CertificateExplainer {
     String operationName = certificate.reader().f();
     Reason origin =
         certificate.sources().isEmpty()
-            ? Reason.of("The object began with %s, and no operation restored it.")
-                .formatted(value(certificate.value()))
-            : Reason.of("Origin of %s: %s.")
-                .formatted(value(certificate.value()), formatList(certificate.sources()));
+            ? Reason.format(
+                "The object began with %s, and no operation restored it.",
+                value(certificate.value()))
+            : Reason.format(
+                "Origin of %s: %s.", value(certificate.value()), formatList(certificate.sources()));
     String replacedFormat =
         certificate.evidence() == Certificate.Overwritten.Evidence.READ
             ? "Then %s, so %s had been replaced at %s at the latest."
             : "Then %s, which replaced %s at %s at the latest.";
     return List.of(
         origin,
-        Reason.of(replacedFormat)
-            .formatted(
-                phrase(certificate.intervening()),
-                value(certificate.value()),
-                moment(completedAt(certificate.intervening()))),
-        Reason.of("The %s began only at %s. It must find a newer value, but still found %s.")
-            .formatted(
-                operationName,
-                moment(invokedAt(certificate.reader())),
-                value(certificate.value())));
+        Reason.format(
+            replacedFormat,
+            phrase(certificate.intervening()),
+            value(certificate.value()),
+            moment(completedAt(certificate.intervening()))),
+        Reason.format(
+            "The %s began only at %s. It must find a newer value, but still found %s.",
+            operationName, moment(invokedAt(certificate.reader())), value(certificate.value())));
   }
 
   private static List<Reason> reappeared(Certificate.Reappeared certificate) {
     List<Reason> lines = new ArrayList<>();
     lines.add(
-        Reason.of("%s, so by %s somebody had written %s.")
-            .formatted(
-                capitalize(phrase(certificate.earlierRead())),
-                moment(completedAt(certificate.earlierRead())),
-                value(certificate.value())));
+        Reason.format(
+            "%s, so by %s somebody had written %s.",
+            capitalize(phrase(certificate.earlierRead())),
+            moment(completedAt(certificate.earlierRead())),
+            value(certificate.value())));
     // A compare-and-set both reads the value and replaces it.
     if (!certificate.earlierRead().equals(certificate.intervening())) {
       lines.add(Reason.of("Then ", phrase(certificate.intervening()), "."));
     }
     lines.add(
-        Reason.of(
-                "So %s had been replaced at %s at the latest. Yet an operation that began later, at"
-                    + " %s, found it: %s. Nothing can have written it again.")
-            .formatted(
-                value(certificate.value()),
-                moment(completedAt(certificate.intervening())),
-                moment(invokedAt(certificate.reader())),
-                phrase(certificate.reader())));
+        Reason.format(
+            "So %s had been replaced at %s at the latest. Yet an operation that began later, at"
+                + " %s, found it: %s. Nothing can have written it again.",
+            value(certificate.value()),
+            moment(completedAt(certificate.intervening())),
+            moment(invokedAt(certificate.reader())),
+            phrase(certificate.reader())));
     return lines;
   }
 
@@ -117,21 +115,24 @@ final class CertificateExplainer {
     if (isAboutLock) {
       List<Operation> releases = certificate.sources();
       return List.of(
-          Reason.of("The lock was acquired %d times: %s.")
-              .formatted(certificate.removals().size(), formatList(certificate.removals())),
+          Reason.format(
+              "The lock was acquired %d times: %s.",
+              certificate.removals().size(), formatList(certificate.removals())),
           releases.isEmpty()
               ? Reason.of("Nobody ever released it.")
-              : Reason.of("But it was released at most %s in between: %s.")
-                  .formatted(formatTimes(releases.size()), formatList(releases)));
+              : Reason.format(
+                  "But it was released at most %s in between: %s.",
+                  formatTimes(releases.size()), formatList(releases)));
     }
     Reason sourcesSuffix =
         Reason.of(certificate.sources().isEmpty() ? "" : ": ", formatList(certificate.sources()));
     return List.of(
-        Reason.of("%s was there %s%s.")
-            .formatted(
-                value(certificate.value()), formatTimes(certificate.timesAdded()), sourcesSuffix),
-        Reason.of("But %d operations took it: %s.")
-            .formatted(certificate.removals().size(), formatList(certificate.removals())));
+        Reason.format(
+            "%s was there %s%s.",
+            value(certificate.value()), formatTimes(certificate.timesAdded()), sourcesSuffix),
+        Reason.format(
+            "But %d operations took it: %s.",
+            certificate.removals().size(), formatList(certificate.removals())));
   }
 
   private static List<Reason> overtaken(Certificate.Overtaken certificate) {
@@ -145,20 +146,21 @@ final class CertificateExplainer {
       fateOfValuesAhead = Reason.of("nobody had dequeued the value ahead");
     } else {
       fateOfValuesAhead =
-          Reason.of("at most %d of the %d values ahead can have been dequeued: %s")
-              .formatted(
-                  certificate.openDequeues().size(),
-                  certificate.earlierEnqueues().size(),
-                  formatList(certificate.openDequeues()));
+          Reason.format(
+              "at most %d of the %d values ahead can have been dequeued: %s",
+              certificate.openDequeues().size(),
+              certificate.earlierEnqueues().size(),
+              formatList(certificate.openDequeues()));
     }
     return List.of(
-        Reason.of("Acknowledged first: %s. Only then did another enqueue begin: %s.")
-            .formatted(formatList(certificate.earlierEnqueues()), phrase(certificate.enqueue())),
-        Reason.of("But %s. By then, at %s, %s.")
-            .formatted(
-                phrase(certificate.dequeue()),
-                moment(completedAt(certificate.dequeue())),
-                fateOfValuesAhead));
+        Reason.format(
+            "Acknowledged first: %s. Only then did another enqueue begin: %s.",
+            formatList(certificate.earlierEnqueues()), phrase(certificate.enqueue())),
+        Reason.format(
+            "But %s. By then, at %s, %s.",
+            phrase(certificate.dequeue()),
+            moment(completedAt(certificate.dequeue())),
+            fateOfValuesAhead));
   }
 
   private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
@@ -166,16 +168,16 @@ final class CertificateExplainer {
     // Printed without the word "index", like the 9 in "between index 6 and 9".
     Reference end = new Reference.Moment(completedAt(removal), /* prefix= */ "");
     return List.of(
-        Reason.of("%s, so the %s must have been empty at some moment between %s and %s.")
-            .formatted(
-                capitalize(phrase(removal)),
-                OperationFormatter.containerName(removal),
-                moment(invokedAt(removal)),
-                end),
-        Reason.of(
-                "But it always held some value that had been put in before and was taken out later"
-                    + " or never: %s.")
-            .formatted(formatList(certificate.addsAndRemovals())));
+        Reason.format(
+            "%s, so the %s must have been empty at some moment between %s and %s.",
+            capitalize(phrase(removal)),
+            OperationFormatter.containerName(removal),
+            moment(invokedAt(removal)),
+            end),
+        Reason.format(
+            "But it always held some value that had been put in before and was taken out later"
+                + " or never: %s.",
+            formatList(certificate.addsAndRemovals())));
   }
 
   private static List<Reason> poppedFromBelow(Certificate.PoppedFromBelow certificate) {
@@ -183,11 +185,11 @@ final class CertificateExplainer {
     certificate.pushes().forEach(push -> lines.add(describe(push)));
     certificate.pops().forEach(pop -> lines.add(describe(pop)));
     lines.add(
-        Reason.of(
-                "From index %d on, at least one of these values was always in the stack, so one"
-                    + " of them must have stayed at the bottom throughout. But none of them was in"
-                    + " the stack for that whole time.")
-            .formatted(completedAt(certificate.pushes().getFirst())));
+        Reason.format(
+            "From index %d on, at least one of these values was always in the stack, so one"
+                + " of them must have stayed at the bottom throughout. But none of them was in"
+                + " the stack for that whole time.",
+            completedAt(certificate.pushes().getFirst())));
     return lines;
   }
 
@@ -210,8 +212,9 @@ final class CertificateExplainer {
     return precedes(certificate.earlier(), certificate.later())
         ? List.of(
             describeAcknowledged(certificate.earlier()),
-            Reason.of("A later acquire, begun at %s, returned no greater token: %s.")
-                .formatted(moment(invokedAt(certificate.later())), phrase(certificate.later())))
+            Reason.format(
+                "A later acquire, begun at %s, returned no greater token: %s.",
+                moment(invokedAt(certificate.later())), phrase(certificate.later())))
         : List.of(
             describe(certificate.earlier()),
             describe(certificate.later()),
@@ -224,23 +227,21 @@ final class CertificateExplainer {
     if (isLookupOfOneElement) {
       return List.of(
           added,
-          Reason.of(
-                  "An operation that began later, at %s, did not find it: %s. Nothing can have"
-                      + " removed %s in between.")
-              .formatted(
-                  moment(invokedAt(certificate.read())),
-                  phrase(certificate.read()),
-                  argument(certificate.add())));
+          Reason.format(
+              "An operation that began later, at %s, did not find it: %s. Nothing can have"
+                  + " removed %s in between.",
+              moment(invokedAt(certificate.read())),
+              phrase(certificate.read()),
+              argument(certificate.add())));
     }
     return List.of(
         added,
-        Reason.of(
-                "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
-                    + " found %s.")
-            .formatted(
-                moment(invokedAt(certificate.read())),
-                argument(certificate.add()),
-                value(certificate.read().result())));
+        Reason.format(
+            "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
+                + " found %s.",
+            moment(invokedAt(certificate.read())),
+            argument(certificate.add()),
+            value(certificate.read().result())));
   }
 
   private static List<Reason> incompatibleReads(Certificate.IncompatibleReads certificate) {
@@ -255,20 +256,22 @@ final class CertificateExplainer {
   private static List<Reason> shrunk(Certificate.Shrunk certificate) {
     return List.of(
         describeAcknowledged(certificate.earlier()),
-        Reason.of("A later read, begun at %s, found less: %s. But nothing is ever removed.")
-            .formatted(moment(invokedAt(certificate.later())), phrase(certificate.later())));
+        Reason.format(
+            "A later read, begun at %s, found less: %s. But nothing is ever removed.",
+            moment(invokedAt(certificate.later())), phrase(certificate.later())));
   }
 
   private static List<Reason> misordered(Certificate.Misordered certificate) {
     return List.of(
         describeAcknowledged(certificate.first()),
-        Reason.of("A later operation began at %s: %s.")
-            .formatted(moment(invokedAt(certificate.second())), phrase(certificate.second())),
-        Reason.of("But %s: it found %s without %s before it.")
-            .formatted(
-                phrase(certificate.read()),
-                argument(certificate.second()),
-                argument(certificate.first())));
+        Reason.format(
+            "A later operation began at %s: %s.",
+            moment(invokedAt(certificate.second())), phrase(certificate.second())),
+        Reason.format(
+            "But %s: it found %s without %s before it.",
+            phrase(certificate.read()),
+            argument(certificate.second()),
+            argument(certificate.first())));
   }
 
   private static List<Reason> miscounted(Certificate.Miscounted certificate) {
@@ -281,8 +284,9 @@ final class CertificateExplainer {
       lines.add(Reason.of("No number of additions gives that count."));
     } else if (certificate.isTooHigh()) {
       lines.add(
-          Reason.of("But only %d additions had begun by then%s, too few for that count.")
-              .formatted(certificate.bound(), sinceBaseline));
+          Reason.format(
+              "But only %d additions had begun by then%s, too few for that count.",
+              certificate.bound(), sinceBaseline));
     } else if (certificate.baseline().isPresent()) {
       lines.add(
           Reason.of(
@@ -290,8 +294,8 @@ final class CertificateExplainer {
                   + " additions."));
     } else {
       lines.add(
-          Reason.of("But at least %d additions were acknowledged before it began.")
-              .formatted(certificate.bound()));
+          Reason.format(
+              "But at least %d additions were acknowledged before it began.", certificate.bound()));
     }
     return lines;
   }
@@ -305,7 +309,7 @@ final class CertificateExplainer {
     int omittedCount = Math.max(0, others.size() - LISTED_MAX);
     List<Reason> lines = new ArrayList<>();
     if (omittedCount > 0) {
-      lines.add(Reason.of("%,d earlier operations are not listed.").formatted(omittedCount));
+      lines.add(Reason.format("%,d earlier operations are not listed.", omittedCount));
     }
     others.subList(omittedCount, others.size()).forEach(other -> lines.add(describe(other)));
     lines.add(describe(nonLinearizable));
@@ -317,8 +321,8 @@ final class CertificateExplainer {
   }
 
   private static Reason describeAcknowledged(Operation operation) {
-    return Reason.of("%s, acknowledged at %s.")
-        .formatted(capitalize(phrase(operation)), moment(completedAt(operation)));
+    return Reason.format(
+        "%s, acknowledged at %s.", capitalize(phrase(operation)), moment(completedAt(operation)));
   }
 
   private static String argument(Operation operation) {

@@ -39,12 +39,12 @@ public record CustomModelExplanation(
 
   public Certificate certificate() {
     Reason explanation =
-        Reason.of("%s, which fits no order. When it returned, the state was %s.%s%s")
-            .formatted(
-                OperationFormatter.genericPhrase(refused),
-                formatStates(possibleStates),
-                rejection.map(this::quoteRejection).orElse(""),
-                describeOmitted());
+        Reason.format(
+            "%s, which fits no order. When it returned, the state was %s.%s%s",
+            OperationFormatter.genericPhrase(refused),
+            formatStates(possibleStates),
+            rejection.map(this::quoteRejection).orElse(""),
+            describeOmitted());
     return new Certificate.InProse(ANOMALY_NAME, operations, explanation, /* isTitled= */ true);
   }
 
@@ -59,11 +59,11 @@ public record CustomModelExplanation(
     for (Step step : order) {
       boolean isFirstStep = lines.size() == 1;
       lines.add(
-          Reason.of("%s %s; the state is then %s.")
-              .formatted(
-                  isFirstStep ? "In one legal order," : "Next,",
-                  OperationFormatter.genericPhrase(step.operation()),
-                  OperationFormatter.truncate(step.state())));
+          Reason.format(
+              "%s %s; the state is then %s.",
+              isFirstStep ? "In one legal order," : "Next,",
+              OperationFormatter.genericPhrase(step.operation()),
+              OperationFormatter.truncate(step.state())));
     }
     lines.add(
         Reason.of(
@@ -73,10 +73,10 @@ public record CustomModelExplanation(
             rejection.map(this::quoteRejection).orElse("")));
     if (omitted.unknownCount() > 0) {
       lines.add(
-          Reason.of(
-                  "Earlier operations of unknown outcome (%d) may have happened at any time, but"
-                      + " cannot explain this.")
-              .formatted(omitted.unknownCount()));
+          Reason.format(
+              "Earlier operations of unknown outcome (%d) may have happened at any time, but"
+                  + " cannot explain this.",
+              omitted.unknownCount()));
     }
     lines.add(
         Reason.of(

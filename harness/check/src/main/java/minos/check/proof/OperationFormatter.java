@@ -29,12 +29,12 @@ public final class OperationFormatter {
     if (Mismatch.of(operation) != Mismatch.NO) {
       failure += " because the value differed";
     }
-    return Reason.of("process %d %s%s%s")
-        .formatted(
-            operation.process(),
-            describeAction(operation),
-            failure,
-            position(operation, /* inParentheses= */ true));
+    return Reason.format(
+        "process %d %s%s%s",
+        operation.process(),
+        describeAction(operation),
+        failure,
+        position(operation, /* inParentheses= */ true));
   }
 
   /**
@@ -43,13 +43,13 @@ public final class OperationFormatter {
    */
   public static Reason genericPhrase(Operation operation) {
     Object argument = operation.argument();
-    return Reason.of("process %d called %s(%s)%s%s")
-        .formatted(
-            operation.process(),
-            operation.f(),
-            argument == null ? "" : value(argument),
-            operation.isOk() ? " and got " + value(operation.result()) : "",
-            position(operation, /* inParentheses= */ true));
+    return Reason.format(
+        "process %d called %s(%s)%s%s",
+        operation.process(),
+        operation.f(),
+        argument == null ? "" : value(argument),
+        operation.isOk() ? " and got " + value(operation.result()) : "",
+        position(operation, /* inParentheses= */ true));
   }
 
   /** Formats the process and position of an operation: {@code process 3, ops 1801-1807}. */
@@ -102,8 +102,9 @@ public final class OperationFormatter {
         certificate.addsAndRemovals().stream()
             .filter(operation -> operation.argument() != null)
             .toList();
-    return Reason.of("%s, although it was never empty during that %s: %s")
-        .formatted(phrase(certificate.dequeue()), certificate.dequeue().f(), formatList(additions));
+    return Reason.format(
+        "%s, although it was never empty during that %s: %s",
+        phrase(certificate.dequeue()), certificate.dequeue().f(), formatList(additions));
   }
 
   private static String describeAction(Operation operation) {

@@ -24,12 +24,8 @@ public final class Reason {
 
   private Reason() {}
 
-  /**
-   * Like {@link String#formatted}, with this reason as the format. References in the arguments are
-   * preserved.
-   */
-  public Reason formatted(@Nullable Object... arguments) {
-    String format = toString();
+  /** Like {@link String#format}, but preserves the references in the arguments. */
+  public static Reason format(String format, @Nullable Object... arguments) {
     Reason reason = new Reason();
     Matcher specifier = SPECIFIER.matcher(format);
     int literalStart = 0;
@@ -64,11 +60,11 @@ public final class Reason {
 
   /** Names an operation: {@code process 3's read (ops 12-17)}, where the noun is "read". */
   public static Reason ofOperation(Operation operation, String noun, String remark) {
-    return of("process %d's %s%s")
-        .formatted(
-            operation.process(),
-            noun,
-            Reference.Position.of(operation, remark, /* inParentheses= */ true));
+    return format(
+        "process %d's %s%s",
+        operation.process(),
+        noun,
+        Reference.Position.of(operation, remark, /* inParentheses= */ true));
   }
 
   private void add(Object part) {

@@ -25,11 +25,11 @@ final class RefusedCas {
     List<Operation> mismatches = mismatches(certificate);
     List<Operation> others =
         certificate.operations().stream().filter(it -> !mismatches.contains(it)).toList();
-    return Reason.of("%s, but the value cannot have differed%s: %s")
-        .formatted(
-            OperationFormatter.formatList(mismatches),
-            mismatches.size() == 1 ? "" : " each time",
-            others.isEmpty() ? "nobody had changed it" : OperationFormatter.formatList(others));
+    return Reason.format(
+        "%s, but the value cannot have differed%s: %s",
+        OperationFormatter.formatList(mismatches),
+        mismatches.size() == 1 ? "" : " each time",
+        others.isEmpty() ? "nobody had changed it" : OperationFormatter.formatList(others));
   }
 
   /**

@@ -80,13 +80,12 @@ public final class ViolationExplainer {
     ExhaustiveOrderSearch.Outcome outcome = tried.get();
     List<Reason> lines = new ArrayList<>();
     lines.add(
-        Reason.of(
-                "No legal order of these %d operations agrees with real time (%d configuration%s"
-                    + " tried).")
-            .formatted(
-                operations.size(),
-                outcome.configurationCount(),
-                outcome.configurationCount() == 1 ? "" : "s"));
+        Reason.format(
+            "No legal order of these %d operations agrees with real time (%d configuration%s"
+                + " tried).",
+            operations.size(),
+            outcome.configurationCount(),
+            outcome.configurationCount() == 1 ? "" : "s"));
     for (List<Step> prefix : outcome.longestPrefixes()) {
       if (!prefix.isEmpty()) {
         boolean isFirstPrefix = lines.size() == 1; // only the heading so far
@@ -137,9 +136,9 @@ public final class ViolationExplainer {
         unplaced.size() == 1
             ? Reason.of("this is not possible: ", OperationFormatter.phrase(unplaced.getFirst()))
             : Reason.of("no other operation is possible");
-    return Reason.of("%s: %s. Then %s.")
-        .formatted(
-            isFirst ? "A longest legal order" : "Another one", Reason.join("; ", steps), deadEnd);
+    return Reason.format(
+        "%s: %s. Then %s.",
+        isFirst ? "A longest legal order" : "Another one", Reason.join("; ", steps), deadEnd);
   }
 
   private static Optional<Reason> describeUnknownOutcomes(
@@ -155,13 +154,13 @@ public final class ViolationExplainer {
     }
     return Optional.of(
         unknown.size() == 1
-            ? Reason.of(
-                    "One operation of unknown outcome may have happened at any time, but cannot"
-                        + " explain this: %s.")
-                .formatted(OperationFormatter.formatList(unknown))
-            : Reason.of(
-                    "%d operations of unknown outcome may have happened at any time, but cannot"
-                        + " explain this: %s.")
-                .formatted(unknown.size(), OperationFormatter.formatList(unknown)));
+            ? Reason.format(
+                "One operation of unknown outcome may have happened at any time, but cannot"
+                    + " explain this: %s.",
+                OperationFormatter.formatList(unknown))
+            : Reason.format(
+                "%d operations of unknown outcome may have happened at any time, but cannot"
+                    + " explain this: %s.",
+                unknown.size(), OperationFormatter.formatList(unknown)));
   }
 }

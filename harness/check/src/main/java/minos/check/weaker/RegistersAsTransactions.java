@@ -72,9 +72,9 @@ final class RegistersAsTransactions {
   }
 
   private static Reason reason(FoundAnomaly anomaly) {
-    return Reason.of("%s %s: %s.")
-        .formatted(
-            SequentialConsistency.NO_ORDER_MESSAGE, anomaly.type().name(), anomaly.description());
+    return Reason.format(
+        "%s %s: %s.",
+        SequentialConsistency.NO_ORDER_MESSAGE, anomaly.type().name(), anomaly.description());
   }
 
   private static IntStream operations(OperationsByProcess<?> byProcess) {

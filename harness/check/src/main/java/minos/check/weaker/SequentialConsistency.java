@@ -87,11 +87,10 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     if (impossibleRead.isPresent()) {
       return Verdicts.invalid(
           NAME,
-          Reason.of(
-                  "%s Nobody wrote the value that %s needs, and the initial value cannot explain"
-                      + " it.")
-              .formatted(
-                  NO_ORDER_MESSAGE, describe(history, byProcess, impossibleRead.getAsInt())));
+          Reason.format(
+              "%s Nobody wrote the value that %s needs, and the initial value cannot explain"
+                  + " it.",
+              NO_ORDER_MESSAGE, describe(history, byProcess, impossibleRead.getAsInt())));
     }
     long startNanos = budget.nanoClock().getAsLong();
     Budget quarterBudget = withTimeLimit(budget, budget.time().dividedBy(4));
@@ -177,11 +176,11 @@ public record SequentialConsistency(Model<?> model) implements Checker {
             .toList();
     return Verdicts.invalid(
         NAME,
-        Reason.of("%s The longest viable prefix has %,d of %,d operations; after it, %s.")
-            .formatted(
-                NO_ORDER_MESSAGE,
-                search.maxOkCount(),
-                byProcess.okCount(),
-                Reason.join(", and ", blockedReasons)));
+        Reason.format(
+            "%s The longest viable prefix has %,d of %,d operations; after it, %s.",
+            NO_ORDER_MESSAGE,
+            search.maxOkCount(),
+            byProcess.okCount(),
+            Reason.join(", and ", blockedReasons)));
   }
 }

@@ -160,16 +160,16 @@ final class SessionOrder {
 
   private Reason describeViolation(int earlierOp, int read) {
     Object key = history.keyAt(history.key(read));
-    return Reason.of("A client read an older state%s: %s found %s, although %s had %s %s.")
-        .formatted(
-            key == null ? "" : " at key " + key,
-            describe(read),
-            readOrWrittenValue(read),
-            describe(earlierOp),
-            isRead.test(earlierOp) ? "found" : "the newer value",
-            isRead.test(earlierOp) || setsRegister(earlierOp)
-                ? readOrWrittenValue(earlierOp)
-                : history.argumentValue(earlierOp));
+    return Reason.format(
+        "A client read an older state%s: %s found %s, although %s had %s %s.",
+        key == null ? "" : " at key " + key,
+        describe(read),
+        readOrWrittenValue(read),
+        describe(earlierOp),
+        isRead.test(earlierOp) ? "found" : "the newer value",
+        isRead.test(earlierOp) || setsRegister(earlierOp)
+            ? readOrWrittenValue(earlierOp)
+            : history.argumentValue(earlierOp));
   }
 
   private Reason describe(int op) {

@@ -44,8 +44,9 @@ class OperationTimesTest {
     assertNames(
         "by one that failed: process 2, ops 2-3.",
         "by one that failed: process 2 at 13.880 s.",
-        Reason.of("by one that failed: process %d%s.")
-            .formatted(2, new Position(2, OptionalLong.of(3), "", false)));
+        Reason.format(
+            "by one that failed: process %d%s.",
+            2, new Position(2, OptionalLong.of(3), "", false)));
     assertNames(
         "process 7 wrote 5 (ops 4-7, outcome unknown), and",
         "process 7 wrote 5 at 18.900 s (outcome unknown), and",
@@ -93,11 +94,11 @@ class OperationTimesTest {
     assertNames(
         "replaced at index 3 at the latest",
         "replaced at 13.880 s at the latest",
-        Reason.of("replaced at %s at the latest").formatted(Moment.moment(3)));
+        Reason.format("replaced at %s at the latest", Moment.moment(3)));
     assertNames(
         "between index 2 and 3",
         "between 13.870 s and 13.880 s",
-        Reason.of("between %s and %s").formatted(Moment.moment(2), new Moment(3, "")));
+        Reason.format("between %s and %s", Moment.moment(2), new Moment(3, "")));
   }
 
   @Test
@@ -115,9 +116,7 @@ class OperationTimesTest {
     String words = "process 1 read \"100 % (ops 2-3) at index 3\"";
 
     assertNames(
-        words,
-        words,
-        Reason.of("process %d read \"%s\"").formatted(1, "100 % (ops 2-3) at index 3"));
+        words, words, Reason.format("process %d read \"%s\"", 1, "100 % (ops 2-3) at index 3"));
   }
 
   @Test

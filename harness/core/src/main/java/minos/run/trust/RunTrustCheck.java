@@ -221,7 +221,7 @@ public final class RunTrustCheck {
    * @param cause the reason, as a sentence
    */
   public static Outcome withStopReason(Outcome outcome, String when, Reason cause) {
-    Reason why = Reason.of("The run was stopped at %s. %s").formatted(when, cause);
+    Reason why = Reason.format("The run was stopped at %s. %s", when, cause);
     return outcome
         .withoutDoubts(doubt -> doubt.check() == RunCheck.PROGRESS)
         .withDoubts(List.of(new Doubt(RunCheck.PROGRESS, Doubt.Rank.CAUSE, why)));

@@ -152,14 +152,13 @@ public final class KafkaCheck {
   private void checkSendOrder(KafkaSteps.@Nullable Message previous, KafkaSteps.Message message) {
     if (previous != null && previous.knownOffset() >= message.knownOffset()) {
       findings.addViolation(
-          Reason.of(
-                  "%s received offset %d in log %s, but an earlier message of the same client has"
-                      + " offset %d.")
-              .formatted(
-                  history.describe(message.operation()),
-                  message.knownOffset(),
-                  message.log(),
-                  previous.knownOffset()),
+          Reason.format(
+              "%s received offset %d in log %s, but an earlier message of the same client has"
+                  + " offset %d.",
+              history.describe(message.operation()),
+              message.knownOffset(),
+              message.log(),
+              previous.knownOffset()),
           message.operation(),
           previous.operation());
     }
@@ -170,31 +169,24 @@ public final class KafkaCheck {
     int poll = message.operation();
     Optional<Integer> send = logOf(message).sender(message.payload());
     if (send.isEmpty()) {
-      findings.addViolation(Reason.of(describePoll(message), ", which nobody sent."), poll);
+      findings.report("%s, which nobody sent.", describePoll(message));
     } else if (history.isFailed(send.get())) {
-      findings.addViolation(
-          Reason.of("%s, although %s had failed.")
-              .formatted(describePoll(message), history.describe(send.get())),
-          poll,
-          send.get());
+      findings.report(
+          "%s, although %s had failed.", describePoll(message), history.describe(send.get()));
     } else if (history.f(send.get()).equals(KafkaSteps.SEND_ABORT)) {
-      findings.addViolation(
-          Reason.of("%s, which %s never committed.")
-              .formatted(describePoll(message), history.describe(send.get())),
-          poll,
-          send.get());
+      findings.report(
+          "%s, which %s never committed.", describePoll(message), history.describe(send.get()));
     } else if (send.get() == poll) {
-      findings.addViolation(
-          Reason.of(describePoll(message), ", which it had sent itself and not yet committed."),
-          poll);
+      findings.report("%s, which it had sent itself and not yet committed.", describePoll(message));
     } else if (history.f(poll).equals(KafkaSteps.TXN)) {
       deliveryGraph.addEdge(send.get(), poll, DependencyGraph.WR, /* key= */ 0);
     }
   }
 
   private Reason describePoll(KafkaSteps.Message message) {
-    return Reason.of("%s returned %s from log %s")
-        .formatted(history.describe(message.operation()), message.payload(), message.log());
+    return Reason.format(
+        "%s returned %s from log %s",
+        history.describe(message.operation()), message.payload(), message.log());
   }
 
   /** Checks that a client receives the messages of a log in order and misses none. */
@@ -208,14 +200,11 @@ public final class KafkaCheck {
     }
     KafkaSteps.Message next = logOf(message).messageAfter(previous.knownOffset());
     if (next.knownOffset() < message.knownOffset()) {
-      findings.addViolation(
-          Reason.of("%s, and skipped the message at offset %d, which is known from %s.")
-              .formatted(
-                  describePollOrder(previous, message),
-                  next.knownOffset(),
-                  history.describe(next.operation())),
-          message.operation(),
-          next.operation());
+      findings.report(
+          "%s, and skipped the message at offset %d, which is known from %s.",
+          describePollOrder(previous, message),
+          next.knownOffset(),
+          history.describe(next.operation()));
     }
   }
 
@@ -223,28 +212,24 @@ public final class KafkaCheck {
   private void checkLogStart(KafkaSteps.Message message) {
     KafkaSteps.Message first = logOf(message).firstMessage();
     if (first.knownOffset() < message.knownOffset()) {
-      findings.addViolation(
-          Reason.of(
-                  "%s began log %s at offset %d, and skipped the message at offset %d, which is"
-                      + " known from %s.")
-              .formatted(
-                  history.describe(message.operation()),
-                  message.log(),
-                  message.knownOffset(),
-                  first.knownOffset(),
-                  history.describe(first.operation())),
-          message.operation(),
-          first.operation());
+      findings.report(
+          "%s began log %s at offset %d, and skipped the message at offset %d, which is"
+              + " known from %s.",
+          history.describe(message.operation()),
+          message.log(),
+          message.knownOffset(),
+          first.knownOffset(),
+          history.describe(first.operation()));
     }
   }
 
   private Reason describePollOrder(KafkaSteps.Message previous, KafkaSteps.Message message) {
-    return Reason.of("%s returned offset %d of log %s after offset %d")
-        .formatted(
-            history.describe(message.operation()),
-            message.knownOffset(),
-            message.log(),
-            previous.knownOffset());
+    return Reason.format(
+        "%s returned offset %d of log %s after offset %d",
+        history.describe(message.operation()),
+        message.knownOffset(),
+        message.log(),
+        previous.knownOffset());
   }
 
   /** Checks that a poll returned no message whose send began after the poll had completed. */
@@ -257,11 +242,8 @@ public final class KafkaCheck {
           .sender(message.payload())
           .filter(send -> history.invokedAt(send) > history.completedAt(poll))
           .ifPresent(send ->
-              findings.addViolation(
-                  Reason.of("%s before %s began.")
-                      .formatted(describePoll(message), history.describe(send)),
-                  poll,
-                  send));
+              findings.report(
+                  "%s before %s began.", describePoll(message), history.describe(send)));
     }
   }
 }

@@ -53,29 +53,28 @@ final class KafkaLog {
     KafkaSteps.Message sameOffset = byOffset.putIfAbsent(message.knownOffset(), message);
     if (sameOffset != null && !sameOffset.payload().equals(message.payload())) {
       findings.addViolation(
-          Reason.of("Offset %d of log %s has two messages: %s in %s, and %s in %s.")
-              .formatted(
-                  message.knownOffset(),
-                  message.log(),
-                  sameOffset.payload(),
-                  history.describe(sameOffset.operation()),
-                  message.payload(),
-                  history.describe(message.operation())),
+          Reason.format(
+              "Offset %d of log %s has two messages: %s in %s, and %s in %s.",
+              message.knownOffset(),
+              message.log(),
+              sameOffset.payload(),
+              history.describe(sameOffset.operation()),
+              message.payload(),
+              history.describe(message.operation())),
           message.operation(),
           sameOffset.operation());
     }
     KafkaSteps.Message samePayload = firstByPayload.putIfAbsent(message.payload(), message);
     if (samePayload != null && samePayload.knownOffset() != message.knownOffset()) {
       findings.addViolation(
-          Reason.of(
-                  "Message %s appears twice in log %s: at offset %d in %s, and at offset %d in %s.")
-              .formatted(
-                  message.payload(),
-                  message.log(),
-                  samePayload.knownOffset(),
-                  history.describe(samePayload.operation()),
-                  message.knownOffset(),
-                  history.describe(message.operation())),
+          Reason.format(
+              "Message %s appears twice in log %s: at offset %d in %s, and at offset %d in %s.",
+              message.payload(),
+              message.log(),
+              samePayload.knownOffset(),
+              history.describe(samePayload.operation()),
+              message.knownOffset(),
+              history.describe(message.operation())),
           message.operation(),
           samePayload.operation());
     }

@@ -129,13 +129,13 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
       // If the lost message was polled earlier, checkRetained covers it.
       if (polled.isPresent() && lost.isPresent() && !idsPolledEarlier.contains(lost.get().id())) {
         findings.addViolation(
-            Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")
-                .formatted(
-                    history.describe(commit),
-                    polled.get().payload(),
-                    polled.get().log(),
-                    lost.get().payload(),
-                    lost.get().log()),
+            Reason.format(
+                "%s is torn: clients received %s of log %s, but never %s of log %s.",
+                history.describe(commit),
+                polled.get().payload(),
+                polled.get().log(),
+                lost.get().payload(),
+                lost.get().log()),
             finalRead,
             commit);
       }
@@ -171,12 +171,12 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
 
   private void reportLoss(String loss, Message example, int finalRead) {
     findings.addViolation(
-        Reason.of("%s. For example, %s %s before %s.")
-            .formatted(
-                loss,
-                history.describe(example.operation()),
-                example.isSend() ? "was acknowledged" : "returned " + example.payload(),
-                history.describe(finalRead)),
+        Reason.format(
+            "%s. For example, %s %s before %s.",
+            loss,
+            history.describe(example.operation()),
+            example.isSend() ? "was acknowledged" : "returned " + example.payload(),
+            history.describe(finalRead)),
         finalRead,
         example.operation());
   }
@@ -184,12 +184,10 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   private void reportSkipped(List<Message> lost) {
     if (!lost.isEmpty()) {
       int send = lost.getFirst().operation();
-      findings.addViolation(
-          Reason.of(
-                  "Nobody ever received %s, although later ones arrived. The first was acknowledged"
-                      + " to %s.")
-              .formatted(describeMessages(lost), history.describe(send)),
-          send);
+      findings.report(
+          "Nobody ever received %s, although later ones arrived. The first was acknowledged"
+              + " to %s.",
+          describeMessages(lost), history.describe(send));
     }
   }
 

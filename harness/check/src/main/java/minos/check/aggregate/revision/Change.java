@@ -17,12 +17,12 @@ record Change(int observer, long revision, String key, @Nullable Object value) {
    * revision 8}.
    */
   Reason describe(ObjectHistory history) {
-    return Reason.of("%s %s %s%s at revision %d")
-        .formatted(
-            history.describe(observer),
-            ChangeLog.isWrite(history.f(observer)) ? "has" : "got",
-            value == null ? "the deletion" : "the value " + value,
-            key.isEmpty() ? "" : " of " + key,
-            revision);
+    return Reason.format(
+        "%s %s %s%s at revision %d",
+        history.describe(observer),
+        ChangeLog.isWrite(history.f(observer)) ? "has" : "got",
+        value == null ? "the deletion" : "the value " + value,
+        key.isEmpty() ? "" : " of " + key,
+        revision);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.aggregate.revision.Violations.Rule;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +74,9 @@ final class ChangeLog {
     Integer sameRevisionTxn = txnByRevision.putIfAbsent(revision, transaction);
     if (sameRevisionTxn != null) {
       reportConflict(
-          Reason.of("%s and %s have both made revision %d.")
-              .formatted(
-                  history.describe(sameRevisionTxn), history.describe(transaction), revision),
+          Reason.format(
+              "%s and %s have both made revision %d.",
+              history.describe(sameRevisionTxn), history.describe(transaction), revision),
           transaction,
           sameRevisionTxn);
     }
@@ -87,19 +88,18 @@ final class ChangeLog {
       return;
     }
     if (value == null && !hasPossibleDeleter(change)) {
-      reportConflict(
-          Reason.of(change.describe(history), ", which nobody made."), change.observer());
+      violations.report(Rule.ONE_HISTORY, "%s, which nobody made.", change.describe(history));
       return;
     }
     Map<String, Change> revisionChanges =
         byRevision.computeIfAbsent(change.revision(), any -> new TreeMap<>());
     Optional<Change> conflict = findConflict(change, revisionChanges);
     if (conflict.isPresent()) {
-      reportConflict(
-          Reason.of("%s, but %s.")
-              .formatted(change.describe(history), conflict.get().describe(history)),
-          change.observer(),
-          conflict.get().observer());
+      violations.report(
+          Rule.ONE_HISTORY,
+          "%s, but %s.",
+          change.describe(history),
+          conflict.get().describe(history));
     } else if (!revisionChanges.containsKey(change.key())) {
       revisionChanges.put(change.key(), change);
       byKey.computeIfAbsent(change.key(), any -> new TreeMap<>()).put(change.revision(), change);
@@ -135,20 +135,17 @@ final class ChangeLog {
   private boolean checkWriter(Change change, Object value) {
     Integer writer = writerByValue.get(value);
     if (writer == null) {
-      reportConflict(
-          Reason.of(change.describe(history), ", which nobody wrote."), change.observer());
+      violations.report(Rule.ONE_HISTORY, "%s, which nobody wrote.", change.describe(history));
       return false;
     }
     if (history.isFailed(writer)
         || history.invokedAt(writer) > history.completedAt(change.observer())) {
-      reportConflict(
-          Reason.of("%s, although %s %s.")
-              .formatted(
-                  change.describe(history),
-                  history.describe(writer),
-                  history.isFailed(writer) ? "had failed" : "began only later"),
-          change.observer(),
-          writer);
+      violations.report(
+          Rule.ONE_HISTORY,
+          "%s, although %s %s.",
+          change.describe(history),
+          history.describe(writer),
+          history.isFailed(writer) ? "had failed" : "began only later");
       return false;
     }
     return true;
@@ -215,6 +212,6 @@ final class ChangeLog {
   }
 
   private void reportConflict(Reason sentence, int offender, int... others) {
-    violations.add(Violations.Rule.ONE_HISTORY, sentence, offender, others);
+    violations.add(Rule.ONE_HISTORY, sentence, offender, others);
   }
 }

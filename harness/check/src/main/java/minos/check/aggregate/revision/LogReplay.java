@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.proof.Reason;
+import minos.check.aggregate.revision.Violations.Rule;
 import minos.history.read.text.TextExcerpt;
 import minos.model.Call;
 import minos.model.EtcdStore;
@@ -118,11 +118,11 @@ final class LogReplay {
               ? produces(writer, state, after)
               : !deletesAbsentKey;
       if (!matchesModel) {
-        violations.add(
-            Violations.Rule.RESULTS,
-            Reason.of("%s, but no transaction produces that revision from %s.")
-                .formatted(change.describe(history), MODEL.describe(state)),
-            change.observer());
+        violations.report(
+            Rule.RESULTS,
+            "%s, but no transaction produces that revision from %s.",
+            change.describe(history),
+            MODEL.describe(state));
       }
     }
   }
@@ -141,15 +141,13 @@ final class LogReplay {
     }
     EtcdStore.State state = new EtcdStore.State(stateRevision, entries, /* leases= */ Set.of());
     if (!MODEL.resultMatches(state, call)) {
-      violations.add(
-          Violations.Rule.RESULTS,
-          Reason.of("%s of %s returned %s, but the preceding changes produce state %s.")
-              .formatted(
-                  history.describe(operation),
-                  TextExcerpt.ofJson(call.argument()),
-                  TextExcerpt.ofJson(call.result()),
-                  MODEL.describe(state)),
-          operation);
+      violations.report(
+          Rule.RESULTS,
+          "%s of %s returned %s, but the preceding changes produce state %s.",
+          history.describe(operation),
+          TextExcerpt.ofJson(call.argument()),
+          TextExcerpt.ofJson(call.result()),
+          MODEL.describe(state));
     }
   }
 }

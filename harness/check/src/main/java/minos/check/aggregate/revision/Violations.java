@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.proof.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the violations of a store with revisions and watches, such as etcd. Reports only the
@@ -51,6 +52,13 @@ final class Violations {
   void add(Rule rule, Reason sentence, int offender, int... others) {
     if (violated.add(rule)) {
       findings.addViolation(rule.anomaly, sentence, offender, others);
+    }
+  }
+
+  /** Like {@link CheckFindings#report}, if the violation is the first of its rule. */
+  void report(Rule rule, String format, @Nullable Object... arguments) {
+    if (violated.add(rule)) {
+      findings.reportAnomaly(rule.anomaly, Reason.format(format, arguments));
     }
   }
 

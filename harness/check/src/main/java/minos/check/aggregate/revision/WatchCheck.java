@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.aggregate.revision.Violations.Rule;
 import minos.check.proof.Reason;
 import minos.history.Events;
 import minos.model.Call;
@@ -169,16 +170,15 @@ public final class WatchCheck {
       boolean writeReusesRevision = revision == highestRevision && writers.contains(operation);
       if (revision < highestRevision || writeReusesRevision) {
         violations.add(
-            Violations.Rule.REAL_TIME,
-            Reason.of(
-                    "%s has revision %d, but %s, which began only when that had ended, %s revision"
-                        + " %d.")
-                .formatted(
-                    history.describe(opWithHighestRevision),
-                    highestRevision,
-                    history.describe(operation),
-                    writers.contains(operation) ? "made" : "saw",
-                    revision),
+            Rule.REAL_TIME,
+            Reason.format(
+                "%s has revision %d, but %s, which began only when that had ended, %s revision"
+                    + " %d.",
+                history.describe(opWithHighestRevision),
+                highestRevision,
+                history.describe(operation),
+                writers.contains(operation) ? "made" : "saw",
+                revision),
             operation,
             opWithHighestRevision);
       }
@@ -187,13 +187,12 @@ public final class WatchCheck {
 
   /** Checks each result against the change log, unless the operations disagree about that log. */
   private void checkResults(List<Integer> txnsAndRanges, List<WatchResult> watches) {
-    if (txnsAndRanges.isEmpty() || violations.isViolated(Violations.Rule.ONE_HISTORY)) {
+    if (txnsAndRanges.isEmpty() || violations.isViolated(Rule.ONE_HISTORY)) {
       return;
     }
     // If a watch missed a change, ignore all watches. Otherwise correct results would look wrong.
     boolean isAnyMissed =
-        violations.isViolated(Violations.Rule.NONE_MISSED)
-            || violations.isViolated(Violations.Rule.NO_DELETION_MISSED);
+        violations.isViolated(Rule.NONE_MISSED) || violations.isViolated(Rule.NO_DELETION_MISSED);
     LogReplay replay = new LogReplay(history, log, violations, isAnyMissed ? List.of() : watches);
     for (int operation : txnsAndRanges) {
       Call call = call(operation);
@@ -220,17 +219,14 @@ public final class WatchCheck {
     log.lastChange(observed.key(), observed.unchangedUntil())
         .filter(lastChange -> lastChange.revision() > observed.modRevision())
         .ifPresent(lastChange ->
-            violations.add(
-                Violations.Rule.RESULTS,
-                Reason.of("%s found %s unchanged from revision %d to %d, but %s.")
-                    .formatted(
-                        history.describe(operation),
-                        observed.key(),
-                        observed.modRevision(),
-                        observed.unchangedUntil(),
-                        lastChange.describe(history)),
-                operation,
-                lastChange.observer()));
+            violations.report(
+                Rule.RESULTS,
+                "%s found %s unchanged from revision %d to %d, but %s.",
+                history.describe(operation),
+                observed.key(),
+                observed.modRevision(),
+                observed.unchangedUntil(),
+                lastChange.describe(history)));
   }
 
   /** Checks that a read of all keys omits none that existed at its revision. */
@@ -243,16 +239,13 @@ public final class WatchCheck {
         .filter(lastChange -> lastChange.value() != null)
         .findFirst()
         .ifPresent(lastChange ->
-            violations.add(
-                Violations.Rule.RESULTS,
-                Reason.of("%s did not find %s at revision %d, but %s.")
-                    .formatted(
-                        history.describe(read),
-                        lastChange.key(),
-                        revision,
-                        lastChange.describe(history)),
-                read,
-                lastChange.observer()));
+            violations.report(
+                Rule.RESULTS,
+                "%s did not find %s at revision %d, but %s.",
+                history.describe(read),
+                lastChange.key(),
+                revision,
+                lastChange.describe(history)));
   }
 
   /** Checks that a final watch received all transactions acknowledged before the watch began. */
@@ -263,16 +256,13 @@ public final class WatchCheck {
         .filter(txn -> history.completedAt(txn) < history.invokedAt(finalWatch.operation()))
         .findFirst()
         .ifPresent(txn ->
-            violations.add(
-                Violations.Rule.NONE_MISSED,
-                Reason.of("%s ended at revision %d, but %s had made revision %d before.")
-                    .formatted(
-                        history.describe(finalWatch.operation()),
-                        reachedRevision,
-                        history.describe(txn),
-                        revisionByOp.get(txn)),
-                finalWatch.operation(),
-                txn));
+            violations.report(
+                Rule.NONE_MISSED,
+                "%s ended at revision %d, but %s had made revision %d before.",
+                history.describe(finalWatch.operation()),
+                reachedRevision,
+                history.describe(txn),
+                revisionByOp.get(txn)));
   }
 
   private void checkLostWrites() {
@@ -296,12 +286,12 @@ public final class WatchCheck {
         .findFirst()
         .ifPresent(write ->
             violations.add(
-                Violations.Rule.NONE_MISSED,
-                Reason.of("No watch ever got the value %s of %s, not even %s.")
-                    .formatted(
-                        history.nonNullArgument(write),
-                        history.describe(write),
-                        history.describe(finalWatch)),
+                Rule.NONE_MISSED,
+                Reason.format(
+                    "No watch ever got the value %s of %s, not even %s.",
+                    history.nonNullArgument(write),
+                    history.describe(write),
+                    history.describe(finalWatch)),
                 finalWatch,
                 write));
   }

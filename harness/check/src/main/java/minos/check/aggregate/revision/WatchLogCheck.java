@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.aggregate.revision.Violations.Rule;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -69,10 +70,8 @@ final class WatchLogCheck {
 
   private void add(int watch) {
     if (String.valueOf(history.extraField(watch, "error")).contains("nonmonotonic-watch")) {
-      violations.add(
-          Violations.Rule.ONCE_IN_ORDER,
-          Reason.of(history.describe(watch), " got a revision that goes back."),
-          watch);
+      violations.report(
+          Rule.ONCE_IN_ORDER, "%s got a revision that goes back.", history.describe(watch));
     }
     if (!history.isOk(watch)) {
       return;
@@ -92,17 +91,14 @@ final class WatchLogCheck {
       }
       Delivery other = longestLog.get(count++);
       if (!Objects.equals(value, other.value())) {
-        violations.add(
-            Violations.Rule.NONE_MISSED,
-            Reason.of("%s got %s as change number %d, but %s got %s.")
-                .formatted(
-                    history.describe(watch),
-                    value,
-                    count,
-                    history.describe(other.watch()),
-                    other.value()),
-            watch,
-            other.watch());
+        violations.report(
+            Rule.NONE_MISSED,
+            "%s got %s as change number %d, but %s got %s.",
+            history.describe(watch),
+            value,
+            count,
+            history.describe(other.watch()),
+            other.value());
       }
     }
     positions.add(new Position(watch, revision, count));
@@ -113,17 +109,15 @@ final class WatchLogCheck {
     longestLog.add(delivery);
     int watch = delivery.watch();
     Integer write = writes.get(delivery.value());
-    Reason got = Reason.of("%s got %s").formatted(history.describe(watch), delivery.value());
+    Reason got = Reason.format("%s got %s", history.describe(watch), delivery.value());
     if (write == null
         || history.isFailed(write)
         || history.invokedAt(write) > history.completedAt(watch)) {
-      violations.add(
-          Violations.Rule.ONE_HISTORY, Reason.of(got, ", which nobody had written."), watch);
+      violations.report(Rule.ONE_HISTORY, "%s, which nobody had written.", got);
       return;
     }
     if (!deliveredWrites.add(write) || precedesDeliveredWrite(write)) {
-      violations.add(
-          Violations.Rule.ONCE_IN_ORDER, Reason.of(got, " twice or out of order."), watch, write);
+      violations.add(Rule.ONCE_IN_ORDER, Reason.of(got, " twice or out of order."), watch, write);
     }
     latestInvocation = Math.max(latestInvocation, history.invokedAt(write));
   }
@@ -139,17 +133,14 @@ final class WatchLogCheck {
       Position earlier = positions.get(i - 1);
       Position later = positions.get(i);
       if (later.count() < earlier.count()) {
-        violations.add(
-            Violations.Rule.NONE_MISSED,
-            Reason.of("%s reached revision %d without the value %s, which %s had by revision %d.")
-                .formatted(
-                    history.describe(later.watch()),
-                    later.revision(),
-                    longestLog.get(later.count()).value(),
-                    history.describe(earlier.watch()),
-                    earlier.revision()),
-            later.watch(),
-            earlier.watch());
+        violations.report(
+            Rule.NONE_MISSED,
+            "%s reached revision %d without the value %s, which %s had by revision %d.",
+            history.describe(later.watch()),
+            later.revision(),
+            longestLog.get(later.count()).value(),
+            history.describe(earlier.watch()),
+            earlier.revision());
       }
     }
   }
@@ -169,7 +160,7 @@ final class WatchLogCheck {
                 });
     if (!missing.isEmpty() && precedesDeliveredWrite(missing.getFirst())) {
       violations.add(
-          Violations.Rule.NONE_MISSED,
+          Rule.NONE_MISSED,
           Reason.of(
               "No watch got the value of ",
               history.describe(missing.getFirst()),

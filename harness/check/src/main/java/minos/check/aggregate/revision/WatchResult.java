@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import minos.check.aggregate.ObjectHistory;
+import minos.check.aggregate.revision.Violations.Rule;
 import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -107,21 +108,21 @@ record WatchResult(
         keysInRevision.clear();
       }
       if (change.revision() <= streamStart) {
-        violations.add(
-            Violations.Rule.NOT_BEFORE_START,
-            Reason.of("%s, although it had asked for the changes after revision %d.")
-                .formatted(change.describe(history), streamStart),
-            operation);
+        violations.report(
+            Rule.NOT_BEFORE_START,
+            "%s, although it had asked for the changes after revision %d.",
+            change.describe(history),
+            streamStart);
         return;
       }
       boolean goesBack = change.revision() <= baseRevision || change.revision() < reachedRevision;
       boolean isDuplicate = !keysInRevision.add(change.key());
       if (goesBack || isDuplicate) {
-        violations.add(
-            Violations.Rule.ONCE_IN_ORDER,
-            Reason.of("%s after revision %d: duplicate or out of order.")
-                .formatted(change.describe(history), reachedRevision),
-            operation);
+        violations.report(
+            Rule.ONCE_IN_ORDER,
+            "%s after revision %d: duplicate or out of order.",
+            change.describe(history),
+            reachedRevision);
         return;
       }
       boolean endsRevision =
@@ -134,15 +135,12 @@ record WatchResult(
                       endsRevision && keys.test(it.key()) && !keysInRevision.contains(it.key()))
                   .findFirst())
           .ifPresent(missed ->
-              violations.add(
-                  missed.value() == null
-                      ? Violations.Rule.NO_DELETION_MISSED
-                      : Violations.Rule.NONE_MISSED,
-                  Reason.of("%s right after revision %d, but %s: it has missed that change.")
-                      .formatted(
-                          change.describe(history), reachedRevision, missed.describe(history)),
-                  operation,
-                  missed.observer()));
+              violations.report(
+                  missed.value() == null ? Rule.NO_DELETION_MISSED : Rule.NONE_MISSED,
+                  "%s right after revision %d, but %s: it has missed that change.",
+                  change.describe(history),
+                  reachedRevision,
+                  missed.describe(history)));
     }
     notifications.forEach(notification -> checkProgress(notification, history, log, violations));
   }
@@ -160,10 +158,8 @@ record WatchResult(
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
       if (!keys.test(change.key())) {
-        violations.add(
-            Violations.Rule.RESULTS,
-            Reason.of(change.describe(history), ", but had not asked for that key."),
-            operation);
+        violations.report(
+            Rule.RESULTS, "%s, but had not asked for that key.", change.describe(history));
       }
       Optional<Change> last = log.lastChange(change.key(), change.revision() - 1);
       // Before the stream began, there may be changes that nobody saw. Revision 1 is empty.
@@ -172,14 +168,12 @@ record WatchResult(
         Object value = last.map(Change::value).orElse(null);
         if (Objects.equals(claim.get("exists"), value == null)
             || (claim.containsKey("value") && !Objects.equals(claim.get("value"), value))) {
-          violations.add(
-              Violations.Rule.RESULTS,
-              Reason.of("%s with the previous state %s, but the key %s.")
-                  .formatted(
-                      change.describe(history),
-                      claim,
-                      value == null ? "did not exist" : "had the value " + value),
-              operation);
+          violations.report(
+              Rule.RESULTS,
+              "%s with the previous state %s, but the key %s.",
+              change.describe(history),
+              claim,
+              value == null ? "did not exist" : "had the value " + value);
         }
       }
     }
@@ -189,20 +183,15 @@ record WatchResult(
       Progress notification, ObjectHistory history, ChangeLog log, Violations violations) {
     long reachedRevision = revisionAfter(notification.position());
     Reason description =
-        Reason.of("%s was told at revision %d that it had all changes up to revision %d")
-            .formatted(history.describe(operation), reachedRevision, notification.revision());
+        Reason.format(
+            "%s was told at revision %d that it had all changes up to revision %d",
+            history.describe(operation), reachedRevision, notification.revision());
     if (notification.revision() < reachedRevision) {
-      violations.add(
-          Violations.Rule.PROGRESS_FORWARD,
-          Reason.of(description, ": its progress goes back."),
-          operation);
+      violations.report(Rule.PROGRESS_FORWARD, "%s: its progress goes back.", description);
     }
     log.firstChangeBetween(reachedRevision, notification.revision(), keys)
         .ifPresent(missed ->
-            violations.add(
-                Violations.Rule.PROGRESS_AFTER_CHANGES,
-                Reason.of("%s, but %s.").formatted(description, missed.describe(history)),
-                operation,
-                missed.observer()));
+            violations.report(
+                Rule.PROGRESS_AFTER_CHANGES, "%s, but %s.", description, missed.describe(history)));
   }
 }

@@ -42,8 +42,9 @@ public final class AdyaG2Check {
     List<Integer> inserts = history.okOperationsInCompletionOrder("insert");
     if (inserts.size() > 1) {
       findings.addViolation(
-          Reason.of("%s and %s both succeeded, so neither saw the row of the other (G2).")
-              .formatted(history.describe(inserts.get(0)), history.describe(inserts.get(1))),
+          Reason.format(
+              "%s and %s both succeeded, so neither saw the row of the other (G2).",
+              history.describe(inserts.get(0)), history.describe(inserts.get(1))),
           inserts.get(1),
           inserts.get(0));
       return findings;
@@ -52,11 +53,9 @@ public final class AdyaG2Check {
         .filter(read -> history.resultList(read).orElse(List.of()).size() > 1)
         .findFirst()
         .ifPresent(read ->
-            findings.addViolation(
-                Reason.of(
-                        "%s found the rows of both inserts, so neither saw that of the other (G2).")
-                    .formatted(history.describe(read)),
-                read));
+            findings.report(
+                "%s found the rows of both inserts, so neither saw that of the other (G2).",
+                history.describe(read)));
     if (inRealTime && inserts.size() == 1) {
       int insert = inserts.getFirst();
       history.okOperationsInCompletionOrder("read").stream()
@@ -68,11 +67,8 @@ public final class AdyaG2Check {
                       .contains(history.nonNullArgument(insert)))
           .findFirst()
           .ifPresent(read ->
-              findings.addViolation(
-                  Reason.of("%s lacks the row of %s.")
-                      .formatted(history.describe(read), history.describe(insert)),
-                  read,
-                  insert));
+              findings.report(
+                  "%s lacks the row of %s.", history.describe(read), history.describe(insert)));
     }
     return findings;
   }

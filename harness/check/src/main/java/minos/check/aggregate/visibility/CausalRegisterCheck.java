@@ -68,15 +68,16 @@ public final class CausalRegisterCheck {
       possibleValues.add(history.nonNullArgument(operation));
     } else if (isNilRead && !possibleValues.contains(INITIAL_VALUE)) {
       findings.addNote(
-          Reason.of("%s found nil after a write; Jepsen takes that for a read without a result.")
-              .formatted(history.describe(operation)));
+          Reason.format(
+              "%s found nil after a write; Jepsen takes that for a read without a result.",
+              history.describe(operation)));
     } else if (!isNilRead && !possibleValues.contains(value)) {
       findings.addViolation(
-          Reason.of("%s found %s, but the register held %s.")
-              .formatted(
-                  history.describe(operation),
-                  value == null ? "nil" : value,
-                  possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
+          Reason.format(
+              "%s found %s, but the register held %s.",
+              history.describe(operation),
+              value == null ? "nil" : value,
+              possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
           operation,
           previousOp == NONE ? operation : previousOp);
     }
@@ -89,8 +90,9 @@ public final class CausalRegisterCheck {
     boolean startsChain = "init".equals(link);
     if (!startsChain && !Objects.equals(link, position)) {
       findings.addViolation(
-          Reason.of("%s follows position %s, but the last one seen is %s.")
-              .formatted(history.describe(operation), link, position),
+          Reason.format(
+              "%s follows position %s, but the last one seen is %s.",
+              history.describe(operation), link, position),
           operation,
           previousOp == NONE ? operation : previousOp);
     }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code causal-reverse}. Each write inserts an element, and a read
@@ -33,13 +32,11 @@ public final class CausalReverseCheck {
       for (Object element : elementsRead) {
         Integer write = writeByElement.get(element);
         if (write == null || history.isFailed(write)) {
-          findings.addViolationOrNote(
-              Reason.of("%s found %s, %s.")
-                  .formatted(
-                      history.describe(read),
-                      element,
-                      write == null ? "which nobody wrote" : "whose write failed"),
-              read);
+          findings.reportOrNote(
+              "%s found %s, %s.",
+              history.describe(read),
+              element,
+              write == null ? "which nobody wrote" : "whose write failed");
         }
         if (write != null) {
           lastSeenWrite = Math.max(lastSeenWrite, write);
@@ -54,17 +51,13 @@ public final class CausalReverseCheck {
           .filter(write -> !elementsRead.contains(history.nonNullArgument(write)))
           .findFirst()
           .ifPresent(missed ->
-              findings.addViolation(
-                  Reason.of("%s found %s, but not %s, although %s had completed before %s began.")
-                      .formatted(
-                          history.describe(read),
-                          history.nonNullArgument(laterWrite),
-                          history.nonNullArgument(missed),
-                          history.describe(missed),
-                          history.describe(laterWrite)),
-                  read,
-                  missed,
-                  laterWrite));
+              findings.report(
+                  "%s found %s, but not %s, although %s had completed before %s began.",
+                  history.describe(read),
+                  history.nonNullArgument(laterWrite),
+                  history.nonNullArgument(missed),
+                  history.describe(missed),
+                  history.describe(laterWrite)));
     }
     return findings;
   }

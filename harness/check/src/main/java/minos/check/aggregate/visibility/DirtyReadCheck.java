@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.proof.Reason;
 
 /**
  * Checks the two workloads that Jepsen calls {@code dirty-read}. In the first, a write sets all
@@ -52,18 +51,14 @@ public final class DirtyReadCheck {
       for (Object value : values) {
         Integer write = writes.get(value);
         if (write != null && history.isFailed(write)) {
-          findings.addViolation(
-              Reason.of("%s found %s, although %s had failed.")
-                  .formatted(history.describe(read), value, history.describe(write)),
-              read,
-              write);
+          findings.report(
+              "%s found %s, although %s had failed.",
+              history.describe(read), value, history.describe(write));
         }
       }
       if (values.size() > 1) {
-        findings.addViolationOrNote(
-            Reason.of("%s found the values of several writes: %s.")
-                .formatted(history.describe(read), values),
-            read);
+        findings.reportOrNote(
+            "%s found the values of several writes: %s.", history.describe(read), values);
       }
     }
   }
@@ -92,14 +87,11 @@ public final class DirtyReadCheck {
           provenBy.keySet().stream().filter(element -> !elementsRead.contains(element)).toList();
       if (!missing.isEmpty()) {
         int provingOperation = Objects.requireNonNull(provenBy.get(missing.getFirst()));
-        findings.addViolation(
-            Reason.of("%s lacks %s. The first is known from %s.")
-                .formatted(
-                    history.describe(read),
-                    ObjectHistory.summarize(missing),
-                    history.describe(provingOperation)),
-            read,
-            provingOperation);
+        findings.report(
+            "%s lacks %s. The first is known from %s.",
+            history.describe(read),
+            ObjectHistory.summarize(missing),
+            history.describe(provingOperation));
       }
     }
   }

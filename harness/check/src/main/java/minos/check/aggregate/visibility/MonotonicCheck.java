@@ -128,10 +128,9 @@ public final class MonotonicCheck {
           compareRows(read, previousRow, row, VALUE_FIELD) < 0
               && compareRows(read, previousRow, row, TIMESTAMP_FIELD) <= 0;
       if (!isInOrder) {
-        findings.addViolation(
-            Reason.of("%s found %s after %s, but values must rise with their timestamps.")
-                .formatted(history.describe(read), row, previousRow),
-            read);
+        findings.report(
+            "%s found %s after %s, but values must rise with their timestamps.",
+            history.describe(read), row, previousRow);
       }
     }
     Set<BigDecimal> valuesRead =
@@ -150,8 +149,7 @@ public final class MonotonicCheck {
       if ((mustBeRead && !wasRead) || (mustBeAbsent && wasRead)) {
         String format =
             mustBeRead ? "%s lacks the row of %s." : "%s found the row of %s, which had failed.";
-        findings.addViolation(
-            Reason.of(format).formatted(history.describe(read), history.describe(add)), read, add);
+        findings.report(format, history.describe(read), history.describe(add));
       }
     }
   }

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Optional;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
-import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +27,10 @@ public final class SubkeyOrderCheck {
       boolean hasMissAfterHit =
           subkeys.stream().dropWhile(Objects::isNull).anyMatch(Objects::isNull);
       if (hasMissAfterHit) {
-        findings.addViolation(
-            Reason.of(
-                    "%s found %s: it missed a subkey that was written before one that it had"
-                        + " already found.")
-                .formatted(history.describe(read), subkeys),
-            read);
+        findings.report(
+            "%s found %s: it missed a subkey that was written before one that it had"
+                + " already found.",
+            history.describe(read), subkeys);
       }
     }
 

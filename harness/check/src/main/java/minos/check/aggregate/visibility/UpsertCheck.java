@@ -26,8 +26,9 @@ public final class UpsertCheck {
     int firstOkUpsert = okUpserts.isEmpty() ? -1 : okUpserts.getFirst();
     if (okUpserts.size() > 1) {
       findings.addViolation(
-          Reason.of("%s and %s both created the record.")
-              .formatted(history.describe(firstOkUpsert), history.describe(okUpserts.get(1))),
+          Reason.format(
+              "%s and %s both created the record.",
+              history.describe(firstOkUpsert), history.describe(okUpserts.get(1))),
           okUpserts.get(1),
           firstOkUpsert);
     }
@@ -50,14 +51,12 @@ public final class UpsertCheck {
           firstOkUpsert >= 0 && history.completedAt(firstOkUpsert) < history.invokedAt(read);
       boolean missesRecord = ids.isEmpty() && mustExist;
       boolean findsWrongRecord = ids.size() == 1 && (!mayExist || !ids.contains(expectedId));
-      Reason readText = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
+      Reason readText = Reason.format("%s found the records %s", history.describe(read), ids);
       if (ids.size() > 1) {
-        findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
+        findings.report("%s, but only one may exist.", readText);
       } else if (missesRecord || findsWrongRecord) {
-        findings.addViolationOrNote(
-            Reason.of(
-                readText, ", but ", mayExist ? "the id is " + expectedId : "none was created", "."),
-            read);
+        findings.reportOrNote(
+            "%s, but %s.", readText, mayExist ? "the id is " + expectedId : "none was created");
       }
     }
     return findings;

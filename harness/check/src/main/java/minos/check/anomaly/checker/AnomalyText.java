@@ -32,19 +32,19 @@ record AnomalyText(Transactions transactions) {
               int nextAt = (at + 1) % size;
               String toName = "T" + (nextAt + 1);
               int nextTxn = links.get(nextAt).transaction();
-              return Reason.of("%s%s < %s, because %s")
-                  .formatted(
-                      at == size - 1 ? "but " : "",
-                      fromName,
-                      toName,
-                      explainLink(links.get(at), nextTxn, fromName, toName));
+              return Reason.format(
+                  "%s%s < %s, because %s",
+                  at == size - 1 ? "but " : "",
+                  fromName,
+                  toName,
+                  explainLink(links.get(at), nextTxn, fromName, toName));
             })
             .toList();
     List<Reason> nameDefinitions =
         IntStream.range(0, size)
             .mapToObj(at ->
-                Reason.of("T%d is %s")
-                    .formatted(at + 1, transactions.describe(links.get(at).transaction())))
+                Reason.format(
+                    "T%d is %s", at + 1, transactions.describe(links.get(at).transaction())))
             .toList();
     return Reason.of(Reason.join("; ", clauses), ". ", Reason.join(", ", nameDefinitions));
   }
@@ -58,14 +58,14 @@ record AnomalyText(Transactions transactions) {
     boolean isWriteWriteConflict = conflict.reader() < 0;
     Reason description =
         isWriteWriteConflict
-            ? Reason.of(
-                    "%s and %s both wrote %s, so one of them must have committed before the other"
-                        + " began, but the reads rule out both orders")
-                .formatted(writer, otherWriter, key)
-            : Reason.of(
-                    "%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it"
-                        + " did so before that write or after that read")
-                .formatted(transactions.describe(conflict.reader()), key, writer, otherWriter, key);
+            ? Reason.format(
+                "%s and %s both wrote %s, so one of them must have committed before the other"
+                    + " began, but the reads rule out both orders",
+                writer, otherWriter, key)
+            : Reason.format(
+                "%s read %s as %s wrote it; %s also wrote %s, but the reads rule out that it"
+                    + " did so before that write or after that read",
+                transactions.describe(conflict.reader()), key, writer, otherWriter, key);
     List<Integer> otherTransactions = new ArrayList<>(contradiction.transactions());
     otherTransactions.removeAll(
         List.of(conflict.writer(), conflict.otherWriter(), conflict.reader()));
@@ -80,27 +80,26 @@ record AnomalyText(Transactions transactions) {
   /** Explains that a read misses a visible transaction's write. Ends without a full stop. */
   Reason explainMissedWrite(int read, int seenWriter, String howSeen) {
     StepColumns steps = transactions.steps();
-    return Reason.of("%s read %s as %s, without the write of %s, %s")
-        .formatted(
-            transactions.describe(steps.transaction(read)),
-            transactions.keyName(steps.key(read)),
-            format(transactions.values().get(steps.value(read))),
-            transactions.describe(seenWriter),
-            howSeen);
+    return Reason.format(
+        "%s read %s as %s, without the write of %s, %s",
+        transactions.describe(steps.transaction(read)),
+        transactions.keyName(steps.key(read)),
+        format(transactions.values().get(steps.value(read))),
+        transactions.describe(seenWriter),
+        howSeen);
   }
 
   private Reason explainLink(Cycle.Link link, int nextTxn, String fromName, String toName) {
     if (link.kinds() == DependencyGraph.VISIBILITY) {
       StepColumns steps = transactions.steps();
       int read = link.key(); // For this kind of link, key() holds the read's index in steps.
-      return Reason.of(
-              "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key")
-          .formatted(
-              transactions.describe(steps.transaction(read)),
-              fromName,
-              transactions.keyName(steps.key(read)),
-              format(transactions.values().get(steps.value(read))),
-              toName);
+      return Reason.format(
+          "%s had seen %s, but read %s as %s, which %s wrote, although both wrote that key",
+          transactions.describe(steps.transaction(read)),
+          fromName,
+          transactions.keyName(steps.key(read)),
+          format(transactions.values().get(steps.value(read))),
+          toName);
     }
     return Reason.of(explainDependency(link, nextTxn, fromName, toName));
   }

@@ -136,8 +136,8 @@ public final class IsolationChecker implements Checker {
     }
 
     private static Reason evidence(FoundAnomaly anomaly) {
-      return Reason.of("%s. This %s.")
-          .formatted(anomaly.description(), anomaly.type().describeViolatedModels());
+      return Reason.format(
+          "%s. This %s.", anomaly.description(), anomaly.type().describeViolatedModels());
     }
 
     private String summary() {

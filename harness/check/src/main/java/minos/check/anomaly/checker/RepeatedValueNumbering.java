@@ -182,12 +182,13 @@ final class RepeatedValueNumbering {
             ? Reason.of(
                 "was the initial value and was written again by ",
                 describeWriter(writes.getFirst()))
-            : Reason.of("was written twice, by %s and by %s")
-                .formatted(describeWriter(writes.get(0)), describeWriter(writes.get(1)));
-    return Reason.of(
-            "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
-                + " saw. Write each value only once.")
-        .formatted(value == null ? "nil" : value, transactions.keyName(key), writersText);
+            : Reason.format(
+                "was written twice, by %s and by %s",
+                describeWriter(writes.get(0)), describeWriter(writes.get(1)));
+    return Reason.format(
+        "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
+            + " saw. Write each value only once.",
+        value == null ? "nil" : value, transactions.keyName(key), writersText);
   }
 
   private Reason describeWriter(NumberedWrite write) {

@@ -150,8 +150,8 @@ public abstract class DependencyFinder {
       Object why,
       Integer... others) {
     Reason read =
-        Reason.of("%s read %s as %s, ")
-            .formatted(describe(reader), keyName(key), Objects.toString(value, "nil"));
+        Reason.format(
+            "%s read %s as %s, ", describe(reader), keyName(key), Objects.toString(value, "nil"));
     anomalies.add(FoundAnomaly.of(kind, Reason.of(read, why), reader, others));
   }
 
@@ -200,15 +200,14 @@ public abstract class DependencyFinder {
     String more = updaters.size() == 2 ? "" : " (and %d more)".formatted(updaters.size() - 2);
     return FoundAnomaly.of(
         AnomalyType.Kind.LOST_UPDATE,
-        Reason.of(
-                "%s and %s%s all read %s as %s and then wrote a new value, so at least one of them"
-                    + " overwrote a write that it had not read")
-            .formatted(
-                describe(updaters.get(0)),
-                describe(updaters.get(1)),
-                more,
-                keyName(version.key()),
-                version.value() == null ? "nil" : version.value()),
+        Reason.format(
+            "%s and %s%s all read %s as %s and then wrote a new value, so at least one of them"
+                + " overwrote a write that it had not read",
+            describe(updaters.get(0)),
+            describe(updaters.get(1)),
+            more,
+            keyName(version.key()),
+            version.value() == null ? "nil" : version.value()),
         updaters.get(1),
         updaters.get(0));
   }

@@ -191,7 +191,7 @@ final class ListDependencyFinder extends DependencyFinder {
       String why = "but appended %s itself only later".formatted(read.list().getLast());
       report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
     } else if (writer != reader && !write.isLast()) {
-      Reason why = Reason.of("in the middle of what %s appended").formatted(describe(writer));
+      Reason why = Reason.format("in the middle of what %s appended", describe(writer));
       report(Kind.G1B, reader, order.key, read.list(), why, writer);
     } else {
       graph.addEdge(writer, reader, DependencyGraph.WR, order.key);

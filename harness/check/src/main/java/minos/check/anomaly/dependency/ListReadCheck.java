@@ -52,8 +52,9 @@ final class ListReadCheck {
         reads.stream().filter(read -> !read.isPrefixOf(longest)).findFirst();
     if (divergent.isPresent()) {
       Reason why =
-          Reason.of("and %s as %s: neither is a prefix of the other")
-              .formatted(finder.describe(longest.transaction()), longest.list());
+          Reason.format(
+              "and %s as %s: neither is a prefix of the other",
+              finder.describe(longest.transaction()), longest.list());
       report(anomalyKind, key, divergent.get(), why, longest.transaction());
     }
     return divergent.isEmpty();
@@ -67,11 +68,11 @@ final class ListReadCheck {
         int abortedWriter = writer(key, element);
         if (transactions.get(abortedWriter).isAborted()) {
           Reason why =
-              Reason.of("with %s, which %s appended%s")
-                  .formatted(
-                      element,
-                      finder.describe(abortedWriter),
-                      transactions.lateWriteHint(abortedWriter, read.transaction()));
+              Reason.format(
+                  "with %s, which %s appended%s",
+                  element,
+                  finder.describe(abortedWriter),
+                  transactions.lateWriteHint(abortedWriter, read.transaction()));
           report(Kind.G1A, key, read, why, abortedWriter);
           reportDirtyUpdate(
               key, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
@@ -89,13 +90,13 @@ final class ListReadCheck {
       int writer = writer(key, laterElement);
       if (transactions.isCommitted(writer)) {
         Reason description =
-            Reason.of("%s appended %s to %s after %s, which %s had appended")
-                .formatted(
-                    finder.describe(writer),
-                    laterElement,
-                    finder.keyName(key),
-                    abortedElement,
-                    finder.describe(abortedWriter));
+            Reason.format(
+                "%s appended %s to %s after %s, which %s had appended",
+                finder.describe(writer),
+                laterElement,
+                finder.keyName(key),
+                abortedElement,
+                finder.describe(abortedWriter));
         finder.anomalies.add(
             FoundAnomaly.of(Kind.DIRTY_UPDATE, description, writer, abortedWriter));
         return;
@@ -112,13 +113,13 @@ final class ListReadCheck {
     finder.anomalies.add(
         FoundAnomaly.of(
             transactions.isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
-            Reason.of("%s appended %s to %s, but %s read %s")
-                .formatted(
-                    finder.describe(writer),
-                    transactions.effect(writer, key).writtenValues(),
-                    finder.keyName(key),
-                    finder.describe(read.transaction()),
-                    read.list()),
+            Reason.format(
+                "%s appended %s to %s, but %s read %s",
+                finder.describe(writer),
+                transactions.effect(writer, key).writtenValues(),
+                finder.keyName(key),
+                finder.describe(read.transaction()),
+                read.list()),
             read.transaction(),
             writer));
   }

@@ -50,12 +50,11 @@ public final class TransactionSteps {
         if (!consumeMatch(invoked[at], completed, at)) {
           long index = columns.operation(operation).completion().orElseThrow().index();
           return Optional.of(
-              Reason.of(
-                      "Only a part of a transaction was checked: the completion at %s lacks the"
-                          + " step %s of its invocation.")
-                  .formatted(
-                      Reference.Moment.moment(index),
-                      OperationFormatter.value(values.get(invoked[at]))));
+              Reason.format(
+                  "Only a part of a transaction was checked: the completion at %s lacks the"
+                      + " step %s of its invocation.",
+                  Reference.Moment.moment(index),
+                  OperationFormatter.value(values.get(invoked[at]))));
         }
       }
     }
