@@ -1,5 +1,7 @@
 package minos.app.bench;
 
+import static minos.time.RealTime.systemNanos;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -11,12 +13,17 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import minos.local.LocalProgram;
+import minos.time.Attempt;
+import minos.time.Polling;
 
 /** The server processes of a benchmark; closing the cluster kills them. */
 abstract class BenchCluster implements AutoCloseable {
   static final int SERVER_COUNT = 3;
   private static final int HTTP_TIMEOUT_MILLIS = 2000;
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
   final String name;
   final Path folder;
@@ -117,5 +124,28 @@ abstract class BenchCluster implements AutoCloseable {
     processes.values().forEach(Process::destroyForcibly);
     processes.values().forEach(process -> process.onExit().join());
     processes.clear();
+  }
+
+  /**
+   * Retries a task until it succeeds, and returns its result.
+   *
+   * @param description the awaited condition, for the error message, such as {@code a leader}
+   * @throws IOException with the last failure, when the limit is reached
+   */
+  static <T> T retryUntil(String description, Duration limit, Callable<T> task) throws IOException {
+    long deadline = systemNanos() + limit.toNanos();
+    while (true) {
+      try {
+        return Attempt.at(task).orThrow(IOException.class);
+      } catch (IOException e) {
+        if (systemNanos() > deadline) {
+          throw new IOException(
+              "gave up after %s s of waiting for %s: %s"
+                  .formatted(limit.toSeconds(), description, e.getMessage()),
+              e);
+        }
+      }
+      Polling.pause(RETRY_PAUSE);
+    }
   }
 }

@@ -148,18 +148,10 @@ final class CheckBenchCommand implements Callable<Integer> {
       shapes.add(fewValues.withCrashRate(0.01));
       shapes.add(HistoryShape.of(Kind.REGISTER, mediumOps, processes).withDistinctValues(5));
     }
-    shapes.add(
-        HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).withFalsifiedResult());
-    shapes.add(
-        HistoryShape.of(Kind.REGISTER, smallOps, 20)
-            .withDistinctValues(5)
-            .withCrashRate(0.001)
-            .withFalsifiedResult());
-    shapes.add(
-        HistoryShape.of(Kind.REGISTER, smallOps, 20)
-            .withDistinctValues(5)
-            .withCrashRate(0.01)
-            .withFalsifiedResult());
+    HistoryShape repeating = HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5);
+    for (double crashRate : new double[] {0, 0.001, 0.01}) {
+      shapes.add(repeating.withCrashRate(crashRate).withFalsifiedResult());
+    }
     shapes.add(HistoryShape.of(Kind.LONG_QUEUE, ops, 20));
     shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01));
     shapes.add(HistoryShape.of(Kind.SET, ops, 20));

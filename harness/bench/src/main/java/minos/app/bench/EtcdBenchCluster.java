@@ -69,7 +69,7 @@ final class EtcdBenchCluster extends BenchCluster {
 
   @Override
   BenchResult measure(BenchLoad load) throws IOException {
-    String leader = Retry.until("an etcd leader", ELECTION_WAIT, this::leaderUrl);
+    String leader = retryUntil("an etcd leader", ELECTION_WAIT, this::leaderUrl);
     long serverCpuNanosBefore = cpuNanos();
     Path requestLog = client.run(leader, load);
     long totalCpuNanos = cpuNanos() - serverCpuNanosBefore + client.cpuNanos();

@@ -36,7 +36,7 @@ record FailoverBenchmark(RaftServers servers) {
   }
 
   private long timeFailover(SocketClient client, int value) throws IOException {
-    NodeId leader = Retry.until("a leader", TIMEOUT, servers::leader);
+    NodeId leader = servers.awaitLeader(TIMEOUT);
     long startNanos = systemNanos();
     servers.kill(leader.name());
     write(client, value);

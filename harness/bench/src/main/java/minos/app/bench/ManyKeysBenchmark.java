@@ -81,7 +81,7 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
     NodeId leader = servers.leader();
     servers.kill(leader.name());
 
-    NodeId newLeader = Retry.until("a leader", TIMEOUT, servers::leader);
+    NodeId newLeader = servers.awaitLeader(TIMEOUT);
     long term = servers.term(newLeader);
     long startNanos = systemNanos();
     servers.restart(leader, TIMEOUT);

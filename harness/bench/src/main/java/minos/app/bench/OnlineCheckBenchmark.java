@@ -47,16 +47,13 @@ final class OnlineCheckBenchmark {
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
     // Each shape takes the kind of object, the number of operations and the number of clients.
-    measure(
-        multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001), /* comparesOffline= */ true);
-    measure(
-        HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), /* comparesOffline= */ true);
-    measure(
-        HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), /* comparesOffline= */ true);
-    measure(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01), /* comparesOffline= */ true);
-    measure(
-        HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01),
-        /* comparesOffline= */ true);
+    List.of(
+            multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001),
+            HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01),
+            HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01),
+            HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01),
+            HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01))
+        .forEach(shape -> measure(shape, /* comparesOffline= */ true));
     int longHistoryOps = Math.multiplyExact(LONG_HISTORY_FACTOR, ops);
     measure(
         multiKeyShape(Kind.REGISTER, longHistoryOps, 20).withCrashRate(0.001),

@@ -76,7 +76,7 @@ record PeerBenchmark(Console console, String peerCommand) {
         BenchHistories.write(HardHistoryGenerator.generate(shape), HistoryFormat.JSON_LINES, file);
         console.say(measureRow(BenchHistories.name(shape), shape.kind().model(), file));
       }
-      for (SampleObject<?> object : SampleObject.all()) {
+      for (SampleObject object : SampleObject.values()) {
         measureCustomModel(object, Math.min(operationsMax, 2_500), file);
       }
     } finally {
@@ -100,7 +100,7 @@ record PeerBenchmark(Console console, String peerCommand) {
         HistoryShape.of(Kind.TEXT, Math.min(smallOps, 1_712), 50));
   }
 
-  private void measureCustomModel(SampleObject<?> object, int operations, Path file)
+  private void measureCustomModel(SampleObject object, int operations, Path file)
       throws IOException, BadArguments {
     for (int timeoutPercent : new int[] {0, 2}) {
       for (boolean isFalsified : new boolean[] {false, true}) {
@@ -115,7 +115,8 @@ record PeerBenchmark(Console console, String peerCommand) {
         BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
         String name =
             "own model: %s, %,d, %d %% timeouts%s"
-                .formatted(object.name(), operations, timeoutPercent, isFalsified ? ", wrong" : "");
+                .formatted(
+                    object.label(), operations, timeoutPercent, isFalsified ? ", wrong" : "");
         console.say(measureRow(name, object.model(), file));
       }
     }

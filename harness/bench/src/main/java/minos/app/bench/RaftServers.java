@@ -88,6 +88,10 @@ final class RaftServers extends BenchCluster {
     throw new IOException("there is no leader" + errors);
   }
 
+  NodeId awaitLeader(Duration limit) throws IOException {
+    return retryUntil("a leader", limit, this::leader);
+  }
+
   /** Whether any server is taking a snapshot. */
   boolean isTakingSnapshot() throws IOException {
     for (NodeId server : addresses.keySet()) {
@@ -132,7 +136,7 @@ final class RaftServers extends BenchCluster {
 
   /** Connects to the leader, as soon as there is one. */
   ClosedLoopLoad connect(BenchLoad load, KeySequence keys) throws IOException {
-    return Retry.until(
+    return retryUntil(
         "a leader that opens sessions",
         LEADER_TIMEOUT,
         () -> {
@@ -145,7 +149,7 @@ final class RaftServers extends BenchCluster {
   /** Starts a killed server, and waits until it has caught up with the leader. */
   void restart(NodeId server, Duration limit) throws IOException {
     start(server);
-    long ignored = Retry.until(server + " to catch up", limit, () -> requireCaughtUp(server));
+    long ignored = retryUntil(server + " to catch up", limit, () -> requireCaughtUp(server));
   }
 
   Map<NodeId, InetSocketAddress> addresses() {

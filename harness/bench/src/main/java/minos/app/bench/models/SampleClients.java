@@ -18,11 +18,11 @@ public record SampleClients(
     int operations, int clients, double timeoutRate, boolean hasWrongRead, long seed) {
   private static final long IMPOSSIBLE_VALUE = -1;
 
-  public <S> History history(SampleObject<S> object) {
+  public History history(SampleObject object) {
     SplittableRandom random = new SplittableRandom(seed);
     List<TimedCall> calls = new ArrayList<>();
     long[] idleSince = new long[clients];
-    S state = object.initial();
+    List<Long> state = object.initial();
     boolean needsWrongRead = hasWrongRead;
     long now = 0; // the moment at which the current call takes effect, between its start and end
     while (calls.size() < operations) {
@@ -35,7 +35,7 @@ public record SampleClients(
       long end = now + random.nextInt(1, clients + 1);
       idleSince[client] = end + 1;
       Call call = object.randomCall(state, random);
-      SampleObject.Effect<S> effect = object.apply(state, call);
+      SampleObject.Effect effect = object.apply(state, call);
       if (random.nextDouble() < timeoutRate) {
         calls.add(TimedCall.unknown(client, call.f(), call.argument(), start));
         boolean takesEffect = random.nextBoolean();
@@ -57,6 +57,6 @@ public record SampleClients(
         state = effect.state();
       }
     }
-    return Histories.of(calls.stream().map(it -> it.onKey(object.name())).toList());
+    return Histories.of(calls.stream().map(it -> it.onKey(object.label())).toList());
   }
 }

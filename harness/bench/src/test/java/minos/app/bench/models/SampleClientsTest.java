@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")
 class SampleClientsTest {
-  static List<SampleObject<?>> objects() {
-    return SampleObject.all();
+  static List<SampleObject> objects() {
+    return List.of(SampleObject.values());
   }
 
   /**
@@ -28,7 +28,7 @@ class SampleClientsTest {
    */
   @ParameterizedTest
   @MethodSource("objects")
-  void with_timeouts_is_explained_in_little_memory(SampleObject<?> object) {
+  void with_timeouts_is_explained_in_little_memory(SampleObject object) {
     History history = new SampleClients(2_500, 8, 0.02, false, 1).history(object);
 
     LinearizabilityCheck check =
@@ -40,10 +40,10 @@ class SampleClientsTest {
 
   @ParameterizedTest
   @MethodSource("objects")
-  <S> void needs_few_steps_of_the_model_for_each_operation(SampleObject<S> object) {
+  void needs_few_steps_of_the_model_for_each_operation(SampleObject object) {
     AtomicInteger steps = new AtomicInteger();
-    Model<S> model = object.model();
-    Model<S> counting =
+    Model<List<Long>> model = object.model();
+    Model<List<Long>> counting =
         Model.of(
             "counting",
             model::initial,
@@ -63,7 +63,7 @@ class SampleClientsTest {
   @MethodSource("objects")
   void
       with_a_wrong_read_has_a_short_contradiction_with_that_read_although_its_states_exceed_the_memory(
-          SampleObject<?> object) {
+          SampleObject object) {
     History history = new SampleClients(1_000, 4, 0.005, true, 1).history(object);
 
     List<Operation> found =
