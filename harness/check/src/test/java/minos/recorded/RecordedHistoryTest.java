@@ -48,7 +48,7 @@ class RecordedHistoryTest {
   private LoadedHistory loaded(Columns columns) {
     var none =
         new LoadedHistory.OtherReadings(List.of(), FieldNames.DEFAULT, names -> loaded(columns));
-    return new LoadedHistory(columns, List.of(), 0, missing, List.of(), doubts, none);
+    return new LoadedHistory(columns, List.of(), missing, List.of(), doubts, none);
   }
 
   private Decision check(String operations) throws UncheckableHistoryException {

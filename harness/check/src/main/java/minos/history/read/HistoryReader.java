@@ -1,13 +1,18 @@
 package minos.history.read;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -311,5 +316,89 @@ public final class HistoryReader {
     byte[] head = in.readNBytes(bytes);
     in.reset();
     return head;
+  }
+
+  /**
+   * Replaces CR with LF in files with CR-only line endings, which some Mac programs still write.
+   */
+  private static final class NewlineConverter extends FilterInputStream {
+    NewlineConverter(InputStream in) {
+      super(in);
+    }
+
+    /** Whether the first bytes of a file contain a CR but no LF. */
+    static boolean hasOnlyCarriageReturns(byte[] head) {
+      boolean hasCr = false;
+      for (byte c : head) {
+        if (c == '\n') {
+          return false;
+        }
+        hasCr |= c == '\r';
+      }
+      return hasCr;
+    }
+
+    @Override
+    public int read() throws IOException {
+      int c = super.read();
+      return c == '\r' ? '\n' : c;
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      int read = super.read(bytes, from, length);
+      for (int i = from; i < from + read; i++) {
+        bytes[i] = bytes[i] == '\r' ? (byte) '\n' : bytes[i];
+      }
+      return read;
+    }
+  }
+
+  /**
+   * Keeps what a pipe has delivered, in case the history is ambiguous and must be read again. A
+   * longer copy would slow down the check of every long history.
+   */
+  private static final class RereadableInputStream extends InputStream {
+    private static final int BYTES_MAX = 32 << 20;
+
+    private final InputStream in;
+    private final List<byte[]> chunks = new ArrayList<>();
+    private long size;
+
+    RereadableInputStream(InputStream in) {
+      this.in = in;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      int count = in.read(bytes, from, length);
+      size += Math.max(0, count);
+      if (size > BYTES_MAX) {
+        chunks.clear();
+      } else if (count > 0) {
+        chunks.add(Arrays.copyOfRange(bytes, from, from + count));
+      }
+      return count;
+    }
+
+    @Override
+    public int available() throws IOException {
+      return in.available();
+    }
+
+    /** The bytes so far, from the beginning. */
+    InputStream again() throws IOException {
+      if (size > BYTES_MAX) {
+        throw new IOException("the stream is too long to be read twice");
+      }
+      return new SequenceInputStream(
+          Collections.enumeration(chunks.stream().map(ByteArrayInputStream::new).toList()));
+    }
   }
 }

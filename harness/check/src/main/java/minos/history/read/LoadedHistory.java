@@ -14,15 +14,13 @@ import minos.history.read.event.MissingEventCounts;
  * A history read from a file, with what was skipped or converted.
  *
  * @param warnings what was skipped and why, as {@code file:line:column: what}
- * @param skippedLines number of skipped malformed lines
- * @param missingEvents the events lost with those lines
+ * @param missingEvents the events lost with the malformed lines that were skipped
  * @param notes a note for each conversion of values
  * @param doubts a sentence for each omission that may hide a violation
  */
 public record LoadedHistory(
     Columns columns,
     List<String> warnings,
-    long skippedLines,
     MissingEventCounts missingEvents,
     List<String> notes,
     List<String> doubts,
@@ -50,7 +48,6 @@ public record LoadedHistory(
     return new LoadedHistory(
         columns,
         problems.warnings(),
-        problems.skippedCount(),
         problems.missingEvents(),
         List.copyOf(notes),
         /* doubts= */ List.of(),
@@ -61,7 +58,6 @@ public record LoadedHistory(
     return new LoadedHistory(
         columns,
         Stream.concat(warnings.stream(), more.stream()).toList(),
-        skippedLines,
         missingEvents,
         notes,
         doubts,
@@ -72,7 +68,6 @@ public record LoadedHistory(
     return new LoadedHistory(
         columns,
         warnings,
-        skippedLines,
         missingEvents,
         notes,
         Stream.concat(doubts.stream(), more.stream()).toList(),

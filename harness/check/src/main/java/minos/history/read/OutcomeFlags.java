@@ -1,26 +1,31 @@
 package minos.history.read;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
 import minos.history.Values;
+import minos.history.format.CasAnswer;
 import minos.history.format.FieldNames;
+import minos.history.format.ReadingOption;
 import minos.history.order.HistoryComposer;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the flags with which completions say how an operation ended. Some recorders write {@code
- * ok} for every response, and Go writes false for a field that an operation does not use.
+ * Reads the flags and results with which completions say how an operation ended. Some recorders
+ * write {@code ok} for every response, and Go writes false for a field that an operation does not
+ * use.
  */
 public final class OutcomeFlags {
   private static final Set<String> FLAGS = Set.of("ok", "success", "exists", "found", "swapped");
@@ -30,6 +35,12 @@ public final class OutcomeFlags {
 
   /** Operations for which false may be an ordinary answer. */
   private static final Set<String> QUESTIONS = Set.of("add", "remove", "delete", "contains", "cas");
+
+  /**
+   * Operations whose result false means "refused", provided that some operation of the same name
+   * returns true. Otherwise false may be just a default value.
+   */
+  private static final Set<String> REFUSABLE = Set.of("acquire", "release", "enqueue", "push");
 
   private final ColumnsBuilder builder;
   private final Columns columns;
@@ -55,9 +66,10 @@ public final class OutcomeFlags {
   /** Returns the history with the outcomes that the flags mean; changes the builder. */
   public static Columns apply(
       ColumnsBuilder builder, InvalidInputHandler problems, FieldNames names) {
-    Refusals.readFromResults(builder, problems, names);
+    OutcomeFlags outcomes = new OutcomeFlags(builder);
+    outcomes.readRefusals(problems, names);
     return builder.values().hasMapWithKey(FLAGS)
-        ? new OutcomeFlags(builder).apply(problems, names)
+        ? outcomes.apply(problems, names)
         : builder.columns();
   }
 
@@ -80,7 +92,7 @@ public final class OutcomeFlags {
     }
     Op.Type meaning = chosen.orElse(Op.Type.OK);
     if (meaning == Op.Type.OK) {
-      refusedCas.forEach(cas -> Refusals.markMismatch(builder, cas));
+      refusedCas.forEach(cas -> markMismatch(cas));
       falseByName.forEach((f, operations) -> operations.forEach(it -> takeAsAnswer(f, it)));
       return columns;
     }
@@ -110,7 +122,7 @@ public final class OutcomeFlags {
     Optional<Boolean> swapped = f.equals("cas") ? removeFlag(fields, "swapped") : Optional.empty();
     builder.setFurtherFields(completion, fields);
     if (swapped.equals(Optional.of(false)) && (wasOk || fields.get("error") == null)) {
-      Refusals.markMismatch(builder, operation);
+      markMismatch(operation);
     }
     if (!wasOk) {
       return;
@@ -165,6 +177,117 @@ public final class OutcomeFlags {
       builder.setValue(columns.completed(operation), Values.NIL);
     } else if (namesWithTrue.contains(f) && !QUESTIONS.contains(f)) {
       builder.setOutcome(operation, Columns.FAIL);
+    }
+  }
+
+  /** Changes ok to fail for operations whose result says that the store refused them. */
+  private void readRefusals(InvalidInputHandler problems, FieldNames names) {
+    if (builder.hasOperationNamed("cas")) {
+      readCasAnswers();
+    }
+    if (builder.values().find(false) != Values.NONE) {
+      readBooleans();
+    }
+    if (builder.hasOperationNamed("cas")) {
+      readNumbers(problems, names);
+    }
+  }
+
+  /** Records that the store has answered a cas, and had another value than the expected one. */
+  private void markMismatch(int cas) {
+    int completion = columns.completed(cas);
+    Map<String, Object> fields = new TreeMap<>(columns.furtherFields(completion));
+    fields.put(Op.MISMATCH, true);
+    builder.setFurtherFields(completion, fields);
+    builder.setOutcome(cas, Columns.FAIL);
+  }
+
+  /** Makes an answer beside the value of a cas its flag {@code swapped}, or else its result. */
+  private void readCasAnswers() {
+    Values values = builder.values();
+    Map<String, Boolean> mayAnswerByName = new HashMap<>();
+    for (int cas = 0; cas < columns.size(); cas++) {
+      if (!columns.isOk(cas) || !columns.nameOf(cas).equals("cas")) {
+        continue;
+      }
+      int completion = columns.completed(cas);
+      int result = columns.result(cas);
+      boolean isEcho = result == columns.argument(cas) || result == Values.NIL;
+      if (!isEcho && CasAnswer.normalize(values.get(result)) instanceof Boolean swapped) {
+        builder.setValue(completion, values.of(swapped));
+      }
+      if (columns.furtherFields(completion).keySet().stream()
+          .noneMatch(name -> mayAnswerByName.computeIfAbsent(name, CasAnswer::mayBeIn))) {
+        continue;
+      }
+      Map<String, Object> fields = new TreeMap<>(columns.furtherFields(completion));
+      Object answer = CasAnswer.remove(fields, values.get(columns.argument(cas))).orElse(null);
+      if (answer instanceof Boolean) {
+        fields.put("swapped", answer);
+        builder.setFurtherFields(completion, fields);
+      } else if (isEcho && (answer instanceof Number || answer instanceof String)) {
+        builder.setValue(completion, values.of(answer));
+      }
+    }
+  }
+
+  private void readBooleans() {
+    int falseId = columns.values().find(false);
+    int trueId = columns.values().find(true);
+    Set<String> namesReturningTrue =
+        columns
+            .operations()
+            .filter(operation -> columns.isOk(operation) && columns.result(operation) == trueId)
+            .mapToObj(operation -> columns.nameOf(operation))
+            .filter(REFUSABLE::contains)
+            .collect(Collectors.toSet());
+    for (int operation = 0; operation < columns.size(); operation++) {
+      boolean returnedFalse = columns.isOk(operation) && columns.result(operation) == falseId;
+      boolean mayEchoArgument = columns.argument(operation) == falseId;
+      // A flag of success may mean more than a refusal.
+      if (returnedFalse
+          && !mayEchoArgument
+          && !columns.furtherFields(columns.completed(operation)).containsKey("ok")) {
+        String f = columns.nameOf(operation);
+        if (f.equals("cas")) {
+          markMismatch(operation);
+        } else if (namesReturningTrue.contains(f)) {
+          builder.setOutcome(operation, Columns.FAIL);
+        }
+      }
+    }
+  }
+
+  /** If every cas returns 0 or 1, a refusal is 0, as in scripts for Redis, or 1, as in C. */
+  private void readNumbers(InvalidInputHandler problems, FieldNames names) {
+    int zero = columns.values().find(0L);
+    int one = columns.values().find(1L);
+    List<Integer> answered = new ArrayList<>();
+    boolean hasZero = false;
+    for (int operation = 0; operation < columns.size(); operation++) {
+      if (columns.isOk(operation) && columns.nameOf(operation).equals("cas")) {
+        if (columns.result(operation) != zero && columns.result(operation) != one) {
+          return;
+        }
+        answered.add(operation);
+        hasZero |= columns.result(operation) == zero;
+      }
+    }
+    Optional<String> chosen = names.reading(ReadingOption.REFUSED);
+    if (chosen.isEmpty()) {
+      if (!hasZero) {
+        return;
+      }
+      problems.reportAmbiguity(
+          "A cas that returns 0 may have been refused or have succeeded",
+          List.of(ReadingOption.REFUSED.with("0"), ReadingOption.REFUSED.with("1")));
+    }
+    int refusal = chosen.orElse("0").equals("0") ? zero : one;
+    for (int cas : answered) {
+      if (columns.result(cas) == refusal) {
+        markMismatch(cas);
+      }
+      builder.setValue(columns.completed(cas), columns.argument(cas));
     }
   }
 }

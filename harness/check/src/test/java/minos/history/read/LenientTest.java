@@ -37,7 +37,7 @@ class LenientTest {
 
     assertEquals(1, loaded.columns().size());
     assertEquals(true, loaded.columns().isOk(0));
-    assertEquals(2, loaded.skippedLines(), loaded.warnings()::toString);
+    assertEquals(2, loaded.missingEvents().lineCount(), loaded.warnings()::toString);
     assertEquals(
         List.of("left out: h:" + first, "left out: h:" + second),
         List.of(
@@ -49,7 +49,7 @@ class LenientTest {
   void names_a_hundred_and_counts_the_rest() throws Exception {
     LoadedHistory loaded = load("0 :invoke :r nil\n" + "hello\n".repeat(1300));
 
-    assertEquals(1300, loaded.skippedLines());
+    assertEquals(1300, loaded.missingEvents().lineCount());
     assertEquals(101, loaded.warnings().size());
     assertEquals("left out: h: 1,200 more", loaded.warnings().getLast());
   }
@@ -60,7 +60,7 @@ class LenientTest {
 
     LoadedHistory loaded = load("{:process [[[[[[[[ }\n".repeat(100) + op);
 
-    assertEquals(100, loaded.skippedLines());
+    assertEquals(100, loaded.missingEvents().lineCount());
     assertEquals(1, loaded.columns().size());
   }
 
@@ -81,7 +81,7 @@ class LenientTest {
                 + event
                 + ";");
 
-    assertEquals(skipped, loaded.skippedLines(), loaded.warnings()::toString);
+    assertEquals(skipped, loaded.missingEvents().lineCount(), loaded.warnings()::toString);
     assertEquals(operations, loaded.columns().size());
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import minos.history.JsonValueNormalizer;
 import minos.history.format.MalformedHistoryException;
+import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,10 @@ public final class EdnReader {
   private static final int DEPTH_MAX = 500;
   private static final int END = TextInput.END;
 
+  /** What error messages call a token. */
+  private static final String TOKEN_KIND = "a word or text";
+
   private final TextInput in;
-  private final EdnTokenizer tokens;
   private int depth;
 
   /** A keyword or symbol, without its leading colon. */
@@ -46,7 +49,6 @@ public final class EdnReader {
 
   public EdnReader(TextInput in) {
     this.in = in;
-    this.tokens = new EdnTokenizer(in);
   }
 
   /** Skips to the next value or closing bracket; returns false at the end. */
@@ -91,7 +93,7 @@ public final class EdnReader {
       case '[' -> readSequence(']');
       case '(' -> readSequence(')');
       case '{' -> readMap();
-      case '"' -> tokens.readString();
+      case '"' -> readString();
       case '#' -> readHashForm();
       case END -> throw in.malformed("the file ends, expected a value");
       case ']', ')', '}' -> throw in.malformed("found " + (char) first + ", expected a value");
@@ -152,17 +154,17 @@ public final class EdnReader {
     }
     if (in.peek() == '<') {
       return new UnsupportedForm(
-          "#" + tokens.readAngleBracketed(), line, column, "an object that cannot be read");
+          "#" + readAngleBracketed(), line, column, "an object that cannot be read");
     }
     if (in.peek() == '#') { // ##Inf, ##-Inf or ##NaN
-      String word = "#" + tokens.readWord();
+      String word = "#" + readWord();
       return new UnsupportedForm(word, line, column, word + " is not a valid number");
     }
     if (!Character.isLetter(in.peek())) {
       throw in.malformed("found # without a tag or set, expected a value");
     }
     increaseDepth();
-    boolean isObject = tokens.readWord().equals("object");
+    boolean isObject = readWord().equals("object");
     Object tagged = readForm();
     depth--;
     // Clojure prints a Java object as #object[class hex-address string]. The address is not a valid
@@ -181,9 +183,9 @@ public final class EdnReader {
     long beginColumn = in.column();
     if (in.peek() == '\\') {
       in.read();
-      return parseCharacter(tokens.readWord());
+      return parseCharacter(readWord());
     }
-    String text = tokens.readWord();
+    String text = readWord();
     char first = text.charAt(0);
     if (first == ':') {
       if (text.length() == 1) {
@@ -256,11 +258,86 @@ public final class EdnReader {
       } else if (c == '^') {
         in.read();
         discardForm();
-      } else if (c != END && EdnTokenizer.isBlank(c)) {
+      } else if (c != END && isBlank(c)) {
         in.read();
       } else if (!in.skipByteOrderMark()) {
         return c;
       }
     }
+  }
+
+  private static boolean isBlank(int c) {
+    return c == ',' || c <= ' ';
+  }
+
+  /** Reads up to the next blank, bracket, quote or comment; may be empty. */
+  private String readWord() throws IOException, MalformedHistoryException {
+    in.beginToken();
+    for (int c = in.peek(); c != END && !isBlank(c) && "()[]{}\";".indexOf(c) < 0; c = in.peek()) {
+      in.appendToToken(in.read(), TOKEN_KIND);
+    }
+    return in.token();
+  }
+
+  /** Reads up to the closing angle bracket, or to the end of the line. */
+  private String readAngleBracketed() throws IOException, MalformedHistoryException {
+    in.beginToken();
+    int depth = 0;
+    do {
+      int c = in.read();
+      if (c == '<') {
+        depth++;
+      } else if (c == '>') {
+        depth--;
+      }
+      in.appendToToken(c, TOKEN_KIND);
+    } while (depth > 0 && in.peek() != '\n' && in.peek() != END);
+    return in.token();
+  }
+
+  /** Reads a quoted string. */
+  private String readString() throws IOException, MalformedHistoryException {
+    in.read(); // the opening quote
+    in.beginToken();
+    StringBuilder upToLastEscape = new StringBuilder();
+    for (int c = in.read(); c != '"'; c = in.read()) {
+      if (c == END) {
+        throw in.malformed("the file ends within a string");
+      }
+      if (c == '\\') {
+        upToLastEscape.append(in.token()).append(readEscape());
+        if (upToLastEscape.length() > InputLimits.BYTES_MAX) {
+          throw in.limitExceeded(TOKEN_KIND + " of more than 50 MB");
+        }
+        in.beginToken();
+      } else {
+        in.appendToToken(c, TOKEN_KIND);
+      }
+    }
+    return upToLastEscape.isEmpty() ? in.token() : upToLastEscape.append(in.token()).toString();
+  }
+
+  private char readEscape() throws IOException, MalformedHistoryException {
+    int c = in.read();
+    return switch (c) {
+      case 'n' -> '\n';
+      case 't' -> '\t';
+      case 'r' -> '\r';
+      case 'b' -> '\b';
+      case 'f' -> '\f';
+      case '"', '\\', '/' -> (char) c;
+      case 'u' -> {
+        int code = 0;
+        for (int i = 0; i < 4; i++) {
+          int digit = Character.digit(in.read(), 16);
+          if (digit < 0) {
+            throw in.malformed("expected four hexadecimal digits after \\u");
+          }
+          code = 16 * code + digit;
+        }
+        yield (char) code;
+      }
+      default -> throw in.malformed("unknown escape \\" + (c == END ? "" : (char) c));
+    };
   }
 }

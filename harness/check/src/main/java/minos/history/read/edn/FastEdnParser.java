@@ -18,15 +18,21 @@ final class FastEdnParser {
 
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
-  private final FastEdnValueReader valueReader;
 
   /** The fields of the current op, one bit each. */
   private int seenFields;
 
+  private final Values values;
+  private final EdnValueConverter converter;
+
+  /** The number of keywords in the values of the current op. */
+  private long keywordCount;
+
   FastEdnParser(HistoryAssembler assembler, EdnValueConverter converter) {
     this.assembler = assembler;
     this.scanner = new FastScanner(assembler.values());
-    this.valueReader = new FastEdnValueReader(assembler.values(), converter, scanner);
+    this.values = assembler.values();
+    this.converter = converter;
   }
 
   /** Whether the last op has a key. */
@@ -37,8 +43,10 @@ final class FastEdnParser {
   /** Parses an op; consumes nothing if the slow parser is needed. */
   Outcome parse(TextInput in) throws IOException {
     in.exposeBufferTo(scanner);
-    Outcome outcome = valueReader.commitKeywordCount(parseFields());
+    keywordCount = 0;
+    Outcome outcome = parseFields();
     if (outcome != Outcome.NEEDS_SLOW_PARSER) {
+      converter.keywordCount += keywordCount;
       in.advanceTo(scanner.position);
     }
 
@@ -55,7 +63,7 @@ final class FastEdnParser {
     int value = Values.NIL;
     seenFields = 0;
     scanner.expect('{');
-    valueReader.skipBlanks();
+    skipBlanks();
     while (scanner.canParseFast && !scanner.nextIs('}')) {
       int field = readFieldName();
       boolean isDuplicate = (seenFields & field) != 0;
@@ -66,13 +74,13 @@ final class FastEdnParser {
             index = trySkipMinusOne() ? assembler.numbering().nextIndex() : readUnsigned();
         case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readUnsigned();
         case FastScanner.PROCESS -> process = readUnsigned();
-        case FastScanner.TYPE -> type = valueReader.readType();
-        case FastScanner.F -> f = valueReader.readKeywordId();
-        case FastScanner.KEY -> key = valueReader.readValue();
-        case FastScanner.VALUE -> value = valueReader.readValue();
+        case FastScanner.TYPE -> type = readType();
+        case FastScanner.F -> f = readKeywordId();
+        case FastScanner.KEY -> key = readValue(FastScanner.DEPTH_MAX);
+        case FastScanner.VALUE -> value = readValue(FastScanner.DEPTH_MAX);
         default -> scanner.canParseFast = false;
       }
-      valueReader.skipBlanks();
+      skipBlanks();
     }
     scanner.expect('}');
     boolean hasRequiredFields =
@@ -98,10 +106,9 @@ final class FastEdnParser {
     scanner.expect(':');
     int field = scanner.readFieldBit();
     boolean nameEndsHere =
-        scanner.position < scanner.end
-            && FastEdnValueReader.isBlank(scanner.bytes[scanner.position]);
+        scanner.position < scanner.end && isBlank(scanner.bytes[scanner.position]);
     scanner.canParseFast &= nameEndsHere;
-    valueReader.skipBlanks();
+    skipBlanks();
     return field;
   }
 
@@ -109,14 +116,113 @@ final class FastEdnParser {
   private boolean trySkipMinusOne() {
     boolean skipped = scanner.tryConsume("-1");
     if (skipped) {
-      valueReader.requireDelimiter();
+      requireDelimiter();
     }
     return skipped;
   }
 
   private long readUnsigned() {
     long number = scanner.readUnsigned();
-    valueReader.requireDelimiter();
+    requireDelimiter();
     return number;
+  }
+
+  private void skipBlanks() {
+    while (scanner.position < scanner.end && isBlank(scanner.bytes[scanner.position])) {
+      scanner.position++;
+    }
+  }
+
+  private static boolean isBlank(byte c) {
+    return c == ' ' || c == ',' || c == '\n' || c == '\r' || c == '\t';
+  }
+
+  private static boolean isDelimiter(byte c) {
+    return isBlank(c) || c == '}' || c == ']';
+  }
+
+  /** Requires a delimiter after a number or word. */
+  private void requireDelimiter() {
+    scanner.canParseFast &=
+        scanner.position < scanner.end && isDelimiter(scanner.bytes[scanner.position]);
+  }
+
+  private Op.Type readType() {
+    scanner.expect(':');
+    Op.Type type = scanner.readType();
+    requireDelimiter();
+    return type;
+  }
+
+  /** Reads a keyword as a value id. */
+  private int readKeywordId() {
+    scanner.expect(':');
+    int start = scanner.position;
+    while (scanner.position < scanner.end && isKeywordChar(scanner.bytes[scanner.position])) {
+      scanner.position++;
+    }
+    scanner.canParseFast &= scanner.position > start;
+    requireDelimiter();
+    return scanner.internString(start, scanner.position - start);
+  }
+
+  private static boolean isKeywordChar(byte c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
+  }
+
+  /** Reads a value in which lists may be nested {@code depthLeft} deep, and returns its id. */
+  private int readValue(int depthLeft) {
+    if (scanner.position >= scanner.end) {
+      scanner.canParseFast = false;
+      return FastScanner.NEEDS_SLOW_PARSER;
+    }
+    return switch (scanner.bytes[scanner.position]) {
+      case '"' -> readString();
+      case '[' -> readList(depthLeft);
+      case ':' -> readKeyword(depthLeft);
+      case 'n' -> checkDelimited(scanner.readLiteral("nil", Values.NIL));
+      case 't' -> checkDelimited(scanner.readLiteral("true", values.of(true)));
+      case 'f' -> checkDelimited(scanner.readLiteral("false", values.of(false)));
+      default -> checkDelimited(scanner.readNumber());
+    };
+  }
+
+  private int checkDelimited(int value) {
+    requireDelimiter();
+    return value;
+  }
+
+  private int readString() {
+    int valueId = scanner.readString();
+    scanner.canParseFast &=
+        valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ false);
+    return valueId;
+  }
+
+  /**
+   * Reads a keyword within a list. A top-level keyword is left to the slow parser, since it may be
+   * an operation's error.
+   */
+  private int readKeyword(int depthLeft) {
+    boolean isInList = depthLeft < FastScanner.DEPTH_MAX;
+    scanner.canParseFast &= isInList;
+    int valueId = readKeywordId();
+    scanner.canParseFast &=
+        valueId >= 0 && converter.recordAndCheckUnambiguous(valueId, /* isKeyword= */ true);
+    keywordCount++;
+    return valueId;
+  }
+
+  private int readList(int depthLeft) {
+    scanner.canParseFast &= depthLeft > 0;
+    scanner.expect('[');
+    skipBlanks();
+    int start = scanner.beginList();
+    while (scanner.canParseFast && !scanner.nextIs(']')) {
+      scanner.addElement(readValue(depthLeft - 1));
+      skipBlanks();
+    }
+    scanner.expect(']');
+    return scanner.endList(start);
   }
 }

@@ -197,10 +197,6 @@ public final class InvalidInputHandler {
     return List.copyOf(ambiguities);
   }
 
-  public long skippedCount() {
-    return skippedCount;
-  }
-
   public MissingEventCounts missingEvents() {
     return new MissingEventCounts(missingEvents);
   }

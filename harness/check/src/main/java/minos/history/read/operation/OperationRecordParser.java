@@ -3,7 +3,9 @@ package minos.history.read.operation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,16 +45,13 @@ public final class OperationRecordParser {
   private final EtcdRequestTranslator etcdTranslator = new EtcdRequestTranslator();
   private final TimestampParser timeParser = new TimestampParser();
 
-  private final KeyGuess keyGuess;
-  private final ResultWords resultWords;
+  private final KeyGuess keyGuess = new KeyGuess();
+  private final ResultWords resultWords = new ResultWords();
   private long errorCount;
   private String firstError = "";
 
   public OperationRecordParser(FieldNames names) {
     this.names = names;
-    this.keyGuess = new KeyGuess(names);
-
-    this.resultWords = new ResultWords(names);
   }
 
   /** Returns the history, and reports what was assumed. */
@@ -126,7 +125,7 @@ public final class OperationRecordParser {
   private String operationName(@Nullable Object f, Map<String, @Nullable Object> record) {
     return names
         .operationName(f)
-        .orElseThrow(() -> new IllegalArgumentException(OperationNameAdvice.of(f, record)));
+        .orElseThrow(() -> new IllegalArgumentException(adviceOnOperationName(f, record)));
   }
 
   /**
@@ -355,24 +354,118 @@ public final class OperationRecordParser {
   }
 
   /** Says what to do about a record whose operation has no name. */
-  private static final class OperationNameAdvice {
-    private OperationNameAdvice() {}
+  private static String adviceOnOperationName(
+      @Nullable Object f, Map<String, @Nullable Object> record) {
+    if (f instanceof Number) {
+      return "the operation is the number %s; say what the numbers mean, for example with --fields get=0,put=1"
+          .formatted(f);
+    }
+    if (f instanceof Boolean) {
+      return "the operation is %s; say what that means, for example with --fields put=false,get=true"
+          .formatted(f);
+    }
+    if (Map.of().equals(record.get("Input"))) {
+      return "the input is {}, since Go writes only exported fields; begin the fields of your"
+          + " input and output types with capitals, such as Op and Value";
+    }
+    return "no field contains the name of the operation, such as \"read\"; name it with --fields f=NAME (the record has %s)"
+        .formatted(String.join(", ", record.keySet()));
+  }
 
-    static String of(@Nullable Object f, Map<String, @Nullable Object> record) {
-      if (f instanceof Number) {
-        return "the operation is the number %s; say what the numbers mean, for example with --fields get=0,put=1"
-            .formatted(f);
+  /**
+   * Notices if a history is split by a field of its inputs, for a model that Minos does not know.
+   * Porcupine splits only if the model says so, since a model may relate its keys to each other.
+   */
+  private final class KeyGuess {
+    private @Nullable Object firstKey;
+    private Optional<String> guessedField = Optional.empty();
+
+    void add(@Nullable Object key, @Nullable Object input) {
+      if (!names.isForCustomModel()
+          || names.customNames().containsKey("key")
+          || guessedField.isPresent()) {
+        return;
       }
-      if (f instanceof Boolean) {
-        return "the operation is %s; say what that means, for example with --fields put=false,get=true"
-            .formatted(f);
+      if (firstKey == null) {
+        firstKey = key;
+      } else if (!firstKey.equals(key) && input instanceof Map<?, ?> fields) {
+        guessedField =
+            names
+                .resolveFields(fields.keySet().stream().map(String::valueOf).toList())
+                .entrySet()
+                .stream()
+                .filter(it -> it.getValue().equals("key"))
+                .map(Map.Entry::getKey)
+                .findFirst();
       }
-      if (Map.of().equals(record.get("Input"))) {
-        return "the input is {}, since Go writes only exported fields; begin the fields of your"
-            + " input and output types with capitals, such as Op and Value";
+    }
+
+    void report(InvalidInputHandler problems) {
+      guessedField.ifPresent(field ->
+          problems.reportAmbiguity(
+              "Your model may take each value of \"%s\" on its own, or relate them"
+                  .formatted(field),
+              List.of("key=" + field, "key=none")));
+    }
+  }
+
+  /**
+   * Reads a field {@code result} that has a word such as {@code ok} as the outcome of its record.
+   */
+  private final class ResultWords {
+    private static final Set<String> LOOKUPS = Set.of("get", "read", "dequeue", "pop");
+
+    private final Set<Object> wordsOfLookups = new HashSet<>();
+    private final Set<Object> writtenWords = new HashSet<>();
+    private boolean hasLookupWithValue;
+
+    /** Renames the field {@code result} to {@code type}, if it is the outcome. */
+    void moveOutcome(String f, Map<String, @Nullable Object> fields) {
+      if (names.customNames().containsKey(FieldNames.RESULT)
+          || names.isForCustomModel()
+          || !fields.containsKey(FieldNames.RESULT)) {
+        return;
       }
-      return "no field contains the name of the operation, such as \"read\"; name it with --fields f=NAME (the record has %s)"
-          .formatted(String.join(", ", record.keySet()));
+      Object result = fields.get(FieldNames.RESULT);
+      Optional<Op.Type> outcome = asOutcome(result);
+      boolean hasOtherOutcome =
+          fields.containsKey("type") && !names.parseType(fields.get("type")).equals(outcome);
+      if (result == null || outcome.isEmpty() || hasOtherOutcome) {
+        hasLookupWithValue |= result != null && LOOKUPS.contains(f);
+        return;
+      }
+      fields.put("type", fields.remove(FieldNames.RESULT));
+      if (LOOKUPS.contains(f)) {
+        wordsOfLookups.add(result);
+      }
+    }
+
+    void noteArgument(String f, @Nullable Object argument) {
+      Object written =
+          argument instanceof List<?> list && !list.isEmpty() ? list.getLast() : argument;
+      if (written != null && !LOOKUPS.contains(f) && asOutcome(written).isPresent()) {
+        writtenWords.add(written);
+      }
+    }
+
+    /**
+     * The word may be what a read found, if somebody wrote it, or other reads have values there.
+     */
+    void report(InvalidInputHandler problems) {
+      if (wordsOfLookups.stream()
+          .anyMatch(word ->
+              writtenWords.contains(word)
+                  || (hasLookupWithValue && asOutcome(word).equals(Optional.of(Op.Type.OK))))) {
+        problems.reportAmbiguity(
+            "The field \"result\" may be the outcome of a read, or the value that it found",
+            List.of("type=result", "result=result"));
+      }
+    }
+
+    private Optional<Op.Type> asOutcome(@Nullable Object value) {
+      return value instanceof String
+          ? names.parseType(value).filter(type -> type != Op.Type.INVOKE)
+          : Optional.empty();
     }
   }
 }

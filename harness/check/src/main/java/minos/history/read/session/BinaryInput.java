@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import minos.history.format.MalformedHistoryException;
 
 /** Reads integers and strings from a binary file, and tracks the offset for messages. */
 final class BinaryInput {
@@ -18,9 +19,9 @@ final class BinaryInput {
     this.order = order;
   }
 
-  /** Number of bytes read so far. */
-  long offset() {
-    return offset;
+  /** An error at the current offset. */
+  MalformedHistoryException malformed(String file, String problem) {
+    return new MalformedHistoryException(file, /* line= */ 1, /* column= */ offset + 1, problem);
   }
 
   /** The next byte; -1 at the end. */

@@ -125,7 +125,6 @@ public final class CobraLogReader {
   }
 
   private MalformedHistoryException malformed(String problem) {
-    return new MalformedHistoryException(
-        problems.file(), /* line= */ 1, /* column= */ in.offset() + 1, problem);
+    return in.malformed(problems.file(), problem);
   }
 }

@@ -68,10 +68,8 @@ public final class DbcopBinaryReader {
       reader.read();
     } catch (EOFException e) {
       problems.reportUnexpectedEof(
-          new MalformedHistoryException(
+          reader.in.malformed(
               problems.file(),
-              /* line= */ 1,
-              /* column= */ reader.in.offset() + 1,
               "the file ends too early; its last transaction is left out if it is truncated"),
           /* hasEvents= */ reader.transactions.size() > 0);
     }
@@ -120,10 +118,6 @@ public final class DbcopBinaryReader {
   }
 
   private MalformedHistoryException malformed(String problem) {
-    return new MalformedHistoryException(
-        problems.file(),
-        /* line= */ 1,
-        /* column= */ in.offset() + 1,
-        problem + "; the file is damaged");
+    return in.malformed(problems.file(), problem + "; the file is damaged");
   }
 }

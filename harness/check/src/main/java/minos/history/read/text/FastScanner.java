@@ -40,7 +40,7 @@ public final class FastScanner {
   }
 
   final Values values;
-  private final StringCache stringCache;
+  private final StringCache stringCache = new StringCache();
   public byte[] bytes = {};
   public int position;
   public int end;
@@ -53,7 +53,6 @@ public final class FastScanner {
 
   public FastScanner(Values values) {
     this.values = values;
-    this.stringCache = new StringCache(values);
   }
 
   public void reset(byte[] buffer, int start, int limit) {
@@ -203,16 +202,11 @@ public final class FastScanner {
   }
 
   /** A cache from the bytes of strings to their value ids. */
-  private static final class StringCache {
+  private final class StringCache {
     private static final int CAPACITY = 1 << 10;
 
-    private final Values values;
     private final byte[][] cachedBytes = new byte[CAPACITY][];
     private final int[] valueIds = new int[CAPACITY];
-
-    StringCache(Values values) {
-      this.values = values;
-    }
 
     /**
      * Returns a string's value id. A hash collision evicts the older entry, which bounds memory.
