@@ -71,9 +71,4 @@ public record Counter(long initialCount) implements Model<Long> {
   public boolean onlyReads(Call call) {
     return call.f().equals("read");
   }
-
-  @Override
-  public String describe(Long count) {
-    return count.toString();
-  }
 }

@@ -1,5 +1,7 @@
 package minos.model;
 
+import static java.util.Map.entry;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,65 +46,59 @@ public final class Models {
   public static Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();
     allWithSummaries(/* initial= */ null, NilReads.ABSENT)
-        .forEach(each -> summaries.put(each.model().name(), each.summary()));
+        .forEach(each -> summaries.put(each.getKey().name(), each.getValue()));
     return summaries;
   }
 
   private static List<Model<?>> all(@Nullable Object initial, NilReads nilReads) {
-    return allWithSummaries(initial, nilReads).stream()
-        .<Model<?>>map(ModelWithSummary::model)
-        .toList();
+    return allWithSummaries(initial, nilReads).stream().<Model<?>>map(Map.Entry::getKey).toList();
   }
 
-  private static List<ModelWithSummary> allWithSummaries(
+  private static List<Map.Entry<Model<?>, String>> allWithSummaries(
       @Nullable Object initial, NilReads nilReads) {
     return List.of(
-        new ModelWithSummary(
-            new Register(initial, nilReads), "a register with read and write, initially nil"),
-        new ModelWithSummary(
+        entry(new Register(initial, nilReads), "a register with read and write, initially nil"),
+        entry(
             new CasRegister(initial, nilReads),
             "a register with cas, which replaces the value if it is the expected one"),
-        new ModelWithSummary(
+        entry(
             new KeyValue(initial, nilReads),
             "the value of one key with get, put, cas, delete and append"),
-        new ModelWithSummary(
+        entry(
             new MultiRegister(initial, nilReads),
             "several registers that transactions read and write together"),
-        new ModelWithSummary(
+        entry(
             new VersionedRegister(),
             "a register whose values have versions: [version, value], as in Jepsen's tests of"
                 + " etcd"),
-        new ModelWithSummary(
+        entry(
             new VersionedKeyValue(),
             "a key whose put takes effect only at the version that it names, as in MIT 6.5840"),
-        new ModelWithSummary(
+        entry(
             new OldValueStore(OneValue.Deed.WRITE, initial),
             "a key whose put returns the value that it replaced"),
-        new ModelWithSummary(
+        entry(
             new OldValueStore(OneValue.Deed.APPEND, initial),
             "a key whose append returns the previous string"),
-        new ModelWithSummary(
-            new Mutex(), "a lock with acquire and release; any process may release it"),
-        new ModelWithSummary(
+        entry(new Mutex(), "a lock with acquire and release; any process may release it"),
+        entry(
             new FencedLock(), "a lock with fencing tokens: each acquire returns a greater number"),
-        new ModelWithSummary(
+        entry(
             initial instanceof Long count ? new Counter(count) : new Counter(),
             "a counter with add, increment, decrement and read"),
-        new ModelWithSummary(
+        entry(
             new AddAndGetCounter(initial instanceof Long count ? count : 0L),
             "a counter whose add, increment and decrement return the new count"),
-        new ModelWithSummary(new GrowOnlySet(), "a set with add, and read of all elements"),
-        new ModelWithSummary(
-            new Elements(), "a set with add, remove and contains, and read of all elements"),
-        new ModelWithSummary(
+        entry(new GrowOnlySet(), "a set with add, and read of all elements"),
+        entry(new Elements(), "a set with add, remove and contains, and read of all elements"),
+        entry(
             new EtcdStore(),
             "the whole store of etcd with revisions, transactions and leases, as its robustness"
                 + " tests record it"),
-        new ModelWithSummary(new ListAppend(), "a list with append, and read of all values"),
-        new ModelWithSummary(new FifoQueue(), "a queue that dequeues the oldest value first"),
-        new ModelWithSummary(
-            new PriorityQueue(), "a queue that dequeues the smallest number first"),
-        new ModelWithSummary(new Stack(), "a stack with push and pop, the newest value first"));
+        entry(new ListAppend(), "a list with append, and read of all values"),
+        entry(new FifoQueue(), "a queue that dequeues the oldest value first"),
+        entry(new PriorityQueue(), "a queue that dequeues the smallest number first"),
+        entry(new Stack(), "a stack with push and pop, the newest value first"));
   }
 
   /** Whether the model can begin with this initial value; every model accepts null. */
@@ -121,6 +117,4 @@ public final class Models {
   public static String names() {
     return all().stream().map(Model::name).collect(Collectors.joining(", "));
   }
-
-  private record ModelWithSummary(Model<?> model, String summary) {}
 }

@@ -7,7 +7,7 @@ import minos.check.Validity;
 import minos.model.FifoQueue;
 import minos.recorded.infer.AggregateCheckInference;
 import minos.recorded.infer.IgnoredResults;
-import minos.recorded.infer.ModelInference;
+import minos.recorded.infer.QueueModelEvidence;
 
 /**
  * Checks a history with every model that fits its operations. A pass with an inferred model also
@@ -36,7 +36,7 @@ public final class AmbiguousModelCheck {
     // violation.
     if (first.validity() == Validity.VALID
         && first.choice().model().name().equals(new FifoQueue().name())
-        && ModelInference.enqueuesSerialNumbers(first.columns())) {
+        && QueueModelEvidence.enqueuesSerialNumbers(first.columns())) {
       return downgradeIfDoubtful(first, List.of(first.choice()));
     }
     Decision agreed =

@@ -10,7 +10,7 @@ import minos.history.Columns;
  * @param isDecided false if the verdict is unknown because it depends on a guess
  */
 public record Decision(ChosenChecker choice, Columns columns, Verdict verdict, boolean isDecided) {
-  Decision(ChosenChecker choice, Columns columns, Verdict verdict) {
+  public Decision(ChosenChecker choice, Columns columns, Verdict verdict) {
     this(choice, columns, verdict, /* isDecided= */ true);
   }
 

@@ -8,6 +8,7 @@ import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.weaker.SequentialConsistency;
 import minos.history.Columns;
 import minos.history.order.ProcessOrder;
+import minos.recorded.RecordedCheck.CheckerRunner;
 
 /**
  * Checks a history in which the order of events lacks some of the order within processes; see

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
+import minos.check.Checker;
 import minos.check.ComposedChecker;
 import minos.check.SuccessRate;
 import minos.check.Validity;
@@ -197,5 +198,15 @@ public record RecordedCheck<E extends Exception>(
                       .formatted(model.name(), ignoredResult)));
     }
     return warnings;
+  }
+
+  /** Runs checkers within the user's limits. */
+  public interface CheckerRunner<E extends Exception> {
+    Verdict check(Columns columns, Checker checker);
+
+    /** Runs a chosen checker; the CLI may ask Knossos instead, or as well. */
+    default Verdict check(Columns columns, ChosenChecker choice) throws E {
+      return check(columns, choice.checker());
+    }
   }
 }

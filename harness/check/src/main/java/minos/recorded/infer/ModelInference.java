@@ -97,13 +97,6 @@ public final class ModelInference {
     return model.equals(KEY_VALUE) && EmptyInitialValueDetector.isInitialValueEmptyString(columns);
   }
 
-  /**
-   * Whether the elements of a queue are 1, 2, 3, ..., or rise in each process too often for chance.
-   */
-  public static boolean enqueuesSerialNumbers(Columns columns) {
-    return QueueModelEvidence.enqueuesSerialNumbers(columns);
-  }
-
   private void dropUnlikelyModels() {
     boolean allTransactions = calls.stream().allMatch(ModelInference::isTransaction);
     keepOnlyOrDrop(MultiRegister.class, allTransactions);

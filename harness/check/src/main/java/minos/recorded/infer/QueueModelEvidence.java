@@ -16,7 +16,8 @@ import minos.history.DenseNumbering;
  * @param ordersCoincide whether FIFO and priority order are the same, because enqueues were
  *     sequential and non-decreasing
  */
-record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean ordersCoincide) {
+public record QueueModelEvidence(
+    int fifoViolations, int priorityViolations, boolean ordersCoincide) {
   /** The violations needed to rule out FIFO or priority order; fewer may just be a queue bug. */
   private static final int VIOLATIONS_MIN = 20;
 
@@ -71,7 +72,10 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
         fifoViolations, priorityViolations, enqueuesAreSequentialAndSorted(columns));
   }
 
-  static boolean enqueuesSerialNumbers(Columns columns) {
+  /**
+   * Whether the elements of a queue are 1, 2, 3, ..., or rise in each process too often for chance.
+   */
+  public static boolean enqueuesSerialNumbers(Columns columns) {
     int dequeueNameId = findDequeueNameId(columns);
     Map<List<Integer>, Integer> lastByProcessAndQueue = new HashMap<>();
     int steps = 0;
@@ -117,7 +121,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
         && !isSmaller(columns, columns.argument(next), columns.argument(previous));
   }
 
-  /** The id of the operation name {@code dequeue}; an unused id if there is none. */
+  /** The id of the operation name {@code dequeue}; -1 if there is none. */
   private static int findDequeueNameId(Columns columns) {
     return columns.operationNames().indexOf("dequeue");
   }

@@ -12,6 +12,7 @@ import minos.cli.ExitCode;
 import minos.cli.HistoryLoader;
 import minos.cli.InstalledExtensions;
 import minos.cli.RunArgument;
+import minos.cli.check.choice.CheckOptions;
 import minos.cli.check.input.CheckInput;
 import minos.cli.check.verdict.HistoryChecker;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
@@ -89,14 +90,12 @@ record InputCheck(
   private LoadedHistory loadClients(CheckInput.ClientFiles clients)
       throws BadArguments, FileAccessException {
     Path folder = clients.folder();
-    if (historyChecker.options().overridesRun()
-        || historyChecker.options().usesKnossos()
-        || witness.isSet()) {
+    if (options().overridesRun() || options().usesKnossos() || witness.isSet()) {
       List<String> unchecked =
           FileAccessException.readOrThrow(folder, FilePerClientFolder::describeUnreadWatches)
               .stream()
               .toList();
-      return historyChecker.options().overridesRun()
+      return options().overridesRun()
           ? clients.load(loader).withWarnings(unchecked)
           : clients
               .load(loader)
@@ -125,7 +124,7 @@ record InputCheck(
           new RecordedCheck<>(
                   history -> chooseCheckers(name, history, jepsenTest),
                   checks,
-                  historyChecker.options().settings())
+                  options().settings())
               .check(loaded);
     } catch (UncheckableHistoryException e) {
       throw new BadArguments(name + ": " + e.getMessage());
@@ -156,7 +155,7 @@ record InputCheck(
 
   private List<ChosenChecker> chooseCheckers(String name, Columns columns, JepsenTest test)
       throws BadArguments, UncheckableHistoryException {
-    List<ChosenChecker> choices = historyChecker.options().checkersForHistory(name, columns, test);
+    List<ChosenChecker> choices = options().checkersForHistory(name, columns, test);
     return printer.showsDetails()
         ? choices
         : choices.stream().map(ChosenChecker::withoutExplanations).toList();
@@ -166,7 +165,7 @@ record InputCheck(
   private CheckResult withHints(
       CheckResult result, ChosenChecker choice, Columns columns, JepsenTest test) {
     return printer.showsDetails()
-        ? new ViolationHints(columns, choice, test, historyChecker.options().limits()).addTo(result)
+        ? new ViolationHints(columns, choice, test, options().limits()).addTo(result)
         : result;
   }
 
@@ -181,8 +180,8 @@ record InputCheck(
     Workload workload = extensions.workload(info.test());
     Checker runChecker = RunChecker.of(workload, info.test().workloadOptions());
     boolean isCustomModel =
-        historyChecker.options().overridesRun()
-            ? historyChecker.options().hasCustomModel()
+        options().overridesRun()
+            ? options().hasCustomModel()
             : RunChecker.hasCustomModel(runChecker);
     LoadedHistory loaded =
         new HistoryLoader(loader.lenient(), loader.fieldNames().forCustomModel(isCustomModel))
@@ -196,13 +195,12 @@ record InputCheck(
             new AssumedModel(workload.name(), /* initial= */ null, AssumedModel.Source.RUN),
             Headline.checkedProperty(runChecker.name()));
     CheckResult checkResult;
-    if (historyChecker.options().overridesRun() || historyChecker.options().usesKnossos()) {
+    if (options().overridesRun() || options().usesKnossos()) {
       HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name);
       Decision decision =
           AmbiguousModelCheck.check(
-              historyChecker.options().checkersForRun(name, columns, runChecker),
-              each ->
-                  new Decision(each, columns, checks.check(columns, each), /* isDecided= */ true));
+              options().checkersForRun(name, columns, runChecker),
+              each -> new Decision(each, columns, checks.check(columns, each)));
       choice = decision.choice();
       checkResult =
           withHints(checks.resultWith(decision.verdict()), choice, columns, JepsenTest.NONE);
@@ -221,7 +219,7 @@ record InputCheck(
         checkResult
             .mapVerdict(verdict ->
                 HistoryTrustCheck.checkSkippedLines(
-                    loaded.missingEvents(), verdict, historyChecker.options().needsCompletions()))
+                    loaded.missingEvents(), verdict, options().needsCompletions()))
             .mapVerdict(verdict ->
                 runOutcome.withHistoryVerdict(verdict, /* operations= */ List.of()).verdict());
     return printer.print(
@@ -237,9 +235,13 @@ record InputCheck(
       throws BadArguments, FileAccessException {
     if (witness.isSet()) {
       witness
-          .write(columns, checker, verdict, new TimedCheck(historyChecker.options().limits()))
+          .write(columns, checker, verdict, new TimedCheck(options().limits()))
           .forEach(printer.console()::complain);
     }
+  }
+
+  private CheckOptions options() {
+    return historyChecker.options();
   }
 
   private void warn(String historyName, Stream<String> warnings) {

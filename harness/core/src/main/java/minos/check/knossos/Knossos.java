@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import minos.check.Budget;
 import minos.check.Verdict;
+import minos.check.knossos.KnossosRequest.UnsupportedByKnossosException;
 import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 

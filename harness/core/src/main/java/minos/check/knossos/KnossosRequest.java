@@ -99,10 +99,13 @@ final class KnossosRequest {
         }
         yield "[multi-register {" + String.join(", ", initial) + "}]";
       }
-      default ->
-          throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + modelSpec.modelName() + ".");
+      default -> throw noSuchModel();
     };
+  }
+
+  private UnsupportedByKnossosException noSuchModel() {
+    return new UnsupportedByKnossosException(
+        "Knossos has no model like " + modelSpec.modelName() + ".");
   }
 
   private void appendEvent(int event) throws UnsupportedByKnossosException {
@@ -148,9 +151,7 @@ final class KnossosRequest {
       case "multi-register" ->
           new KnossosOperation(
               "txn", translateTxn(hasResult ? call.result() : argument, hasResult));
-      default ->
-          throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + modelSpec.modelName() + ".");
+      default -> throw noSuchModel();
     };
   }
 
@@ -236,5 +237,12 @@ final class KnossosRequest {
     return value == null && modelSpec.nilReads() == NilReads.ABSENT
         ? NIL_SENTINEL
         : EdnText.value(value);
+  }
+
+  /** Knossos does not support a model or an operation; the message says which. */
+  static final class UnsupportedByKnossosException extends Exception {
+    UnsupportedByKnossosException(String why) {
+      super(why);
+    }
   }
 }
