@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The <em>calls</em> (operations) on one object, numbered in invocation order. An event's
@@ -50,6 +52,15 @@ public record Calls(
     return op.length;
   }
 
+  public int lastRank() {
+    return events.length - 1;
+  }
+
+  /** The calls that pass a test, in order of invocation. */
+  public IntStream where(IntPredicate test) {
+    return IntStream.range(0, size()).filter(test);
+  }
+
   /** Whether the call's outcome is unknown. */
   public boolean isCrashed(int call) {
     return returned[call] == NEVER;
@@ -64,13 +75,30 @@ public record Calls(
     return columns.nameOf(op[call]);
   }
 
+  public @Nullable Object argumentValue(int call) {
+    return columns.argumentValue(op[call]);
+  }
+
   public List<Operation> operations(BitSet selected) {
     return selected.stream().mapToObj(this::operation).toList();
+  }
+
+  public int[] operationNumbers(int[] calls) {
+    return pick(op, calls);
   }
 
   /** Whether the first call returned before the second was invoked. */
   public boolean precedes(int first, int second) {
     return returned[first] < invoked[second];
+  }
+
+  /** Whether the first call was invoked before the second returned. */
+  public boolean mayPrecede(int first, int second) {
+    return invoked[first] < returned[second];
+  }
+
+  public boolean returnsBefore(int first, int second) {
+    return returned[first] < returned[second];
   }
 
   public Calls withKinds(int[] kindOfEach, int count) {

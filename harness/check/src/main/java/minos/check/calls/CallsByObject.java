@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.history.Columns;
@@ -281,4 +282,17 @@ public final class CallsByObject {
       return calls.withKinds(kind, callByKind.size());
     }
   }
+
+  /**
+   * The calls that follow an already checked prefix of an object's history.
+   *
+   * @param startStates the ids of the possible states after the prefix
+   * @param stateById maps an id to the model's state
+   * @param <S> the model's state
+   */
+  public record CallsAfterPrefix<S>(
+      Calls calls,
+      StateTransitions transitions,
+      List<Integer> startStates,
+      IntFunction<S> stateById) {}
 }

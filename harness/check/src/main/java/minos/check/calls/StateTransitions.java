@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import minos.check.calls.CallsByObject.CallsAfterPrefix;
 import minos.model.Call;
 import minos.model.MismatchCalls;
 import minos.model.Model;

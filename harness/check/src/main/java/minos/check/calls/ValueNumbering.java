@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import minos.check.calls.CallsByObject.CallsAfterPrefix;
 import minos.model.Access;
 import minos.model.Call;
 import minos.model.MismatchCalls;

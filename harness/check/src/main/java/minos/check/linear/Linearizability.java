@@ -1,6 +1,8 @@
 package minos.check.linear;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Validity;
@@ -25,29 +27,26 @@ public final class Linearizability implements Checker {
   static final String NAME = "linearizable";
 
   private final Model<?> model;
-  private final Options options;
+
+  /** The name of the verdict; an object's verdict appends its key. */
+  private final String name;
+
+  private final Set<Option> options;
   private final int threads;
 
-  /**
-   * How each object is checked.
-   *
-   * @param name the verdict's name; an object's verdict appends its key
-   * @param acceptsUnread whether an object counts as valid, instead of unknown, if no operation
-   *     observed its state
-   * @param onlySearch whether to skip the specialized algorithms
-   * @param brief whether to omit the counterexample
-   */
-  record Options(String name, boolean acceptsUnread, boolean onlySearch, boolean brief) {}
-
-  public Linearizability(Model<?> model) {
-    this(
-        model,
-        new Options(NAME, /* acceptsUnread= */ false, /* onlySearch= */ false, /* brief= */ false),
-        /* threads= */ 1);
+  private enum Option {
+    ACCEPTS_UNREAD,
+    ONLY_SEARCH,
+    BRIEF
   }
 
-  private Linearizability(Model<?> model, Options options, int threads) {
+  public Linearizability(Model<?> model) {
+    this(model, NAME, Set.of(), /* threads= */ 1);
+  }
+
+  private Linearizability(Model<?> model, String name, Set<Option> options, int threads) {
     this.model = model;
+    this.name = name;
     this.options = options;
     this.threads = threads;
   }
@@ -57,59 +56,58 @@ public final class Linearizability implements Checker {
    * of unknown. An empty history is still unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
-    return new Linearizability(
-        model,
-        new Options(NAME, /* acceptsUnread= */ true, /* onlySearch= */ false, /* brief= */ false),
-        /* threads= */ 1);
+    return new Linearizability(model).acceptingUnread();
   }
 
   /**
    * A copy that treats unread objects as valid, for runs with too many objects to read them all.
    */
   public Linearizability acceptingUnread() {
-    return new Linearizability(
-        model,
-        new Options(name(), /* acceptsUnread= */ true, options.onlySearch(), options.brief()),
-        threads);
+    return with(Option.ACCEPTS_UNREAD);
   }
 
   /** Whether an object is valid even if no operation observed its state. */
   public boolean acceptsUnread() {
-    return options.acceptsUnread();
+    return options.contains(Option.ACCEPTS_UNREAD);
   }
 
   /** A copy that skips the specialized algorithms, as a cross-check. */
   public Linearizability onlySearching() {
-    return new Linearizability(
-        model,
-        new Options(name(), options.acceptsUnread(), /* onlySearch= */ true, options.brief()),
-        threads);
+    return with(Option.ONLY_SEARCH);
+  }
+
+  boolean onlySearches() {
+    return options.contains(Option.ONLY_SEARCH);
   }
 
   @Override
   public Linearizability brief() {
-    return new Linearizability(
-        model,
-        new Options(name(), options.acceptsUnread(), options.onlySearch(), /* brief= */ true),
-        threads);
+    return with(Option.BRIEF);
+  }
+
+  boolean isBrief() {
+    return options.contains(Option.BRIEF);
+  }
+
+  private Linearizability with(Option option) {
+    Set<Option> more = EnumSet.of(option);
+    more.addAll(options);
+    return new Linearizability(model, name, more, threads);
   }
 
   /** A copy that checks several objects at the same time; the result is the same. */
   public Linearizability onThreads(int threadCount) {
-    return new Linearizability(model, options, threadCount);
+    return new Linearizability(model, name, options, threadCount);
   }
 
   /** A copy whose verdicts have another name, for a checker that is built on this one. */
   public Linearizability named(String name) {
-    return new Linearizability(
-        model,
-        new Options(name, options.acceptsUnread(), options.onlySearch(), options.brief()),
-        threads);
+    return new Linearizability(model, name, options, threads);
   }
 
   /** A copy for another model. */
   public Linearizability of(Model<?> otherModel) {
-    return new Linearizability(otherModel, options, threads);
+    return new Linearizability(otherModel, name, options, threads);
   }
 
   public Model<?> model() {
@@ -118,19 +116,18 @@ public final class Linearizability implements Checker {
 
   @Override
   public String name() {
-    return options.name();
+    return name;
   }
 
   /** Checks each object separately, and returns one result for each. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
     boolean hasOnlyNemesisEvents = columns.keys() == 0 && !columns.isEmpty();
-    if (hasOnlyNemesisEvents && options.acceptsUnread()) {
+    if (hasOnlyNemesisEvents && acceptsUnread()) {
       return Verdict.valid(name());
     }
     CallsByObject callsByObject = new CallsByObject(model, columns);
-    ObjectCheckScheduler scheduler =
-        new ObjectCheckScheduler(callsByObject, budget, threads, options);
+    ObjectCheckScheduler scheduler = new ObjectCheckScheduler(callsByObject, budget, threads, this);
     Verdict verdict = Verdict.of(name(), scheduler.check());
     // A user's model may still be stuck in a step; asking it whether it failed would block.
     return scheduler.isModelStillBusy() && verdict.validity() == Validity.UNKNOWN
@@ -147,7 +144,7 @@ public final class Linearizability implements Checker {
     SearchBudget searchBudget =
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
     return new WitnessSearch(
-            new CallsByObject(model, columns), object, searchBudget, options.onlySearch())
+            new CallsByObject(model, columns), object, searchBudget, onlySearches())
         .findAndVerify();
   }
 }

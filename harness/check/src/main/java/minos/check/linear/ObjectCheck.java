@@ -45,7 +45,7 @@ record ObjectCheck(
     CallsByObject callsByObject,
     int key,
     SearchBudget budget,
-    Linearizability.Options options) {
+    Linearizability checker) {
   private static final int SHORT_HISTORY_CALLS_MAX = 256;
 
   /** The search states that an explanation may visit, in addition to two for each call. */
@@ -53,7 +53,8 @@ record ObjectCheck(
 
   Verdict check() {
     try {
-      ObjectAlgorithm algorithm = ObjectAlgorithm.choose(callsByObject, key, options.onlySearch());
+      ObjectAlgorithm algorithm =
+          ObjectAlgorithm.choose(callsByObject, key, checker.onlySearches());
       Verdict verdict =
           MismatchReadings.check(
               callsByObject.mismatches(key),
@@ -63,7 +64,7 @@ record ObjectCheck(
                       : checkWithMismatches(counted));
       boolean isVacuouslyValid =
           verdict.validity() == Validity.VALID
-              && !options.acceptsUnread()
+              && !checker.acceptsUnread()
               && !algorithm.observesState();
       return isVacuouslyValid
           ? Verdict.unknown(name, "Not checked: no completed operation observed the state.")
@@ -88,11 +89,11 @@ record ObjectCheck(
   /** Searches only if neither an order nor a contradiction is found at once. */
   private Verdict checkWithMismatches(CountedMismatches counted) {
     SearchInput input = callsByObject.searchInput(key, counted);
-    if (!options.onlySearch() && MismatchOrderFinder.find(input).isPresent()) {
+    if (!checker.onlySearches() && MismatchOrderFinder.find(input).isPresent()) {
       return Verdict.valid(name);
     }
     return MismatchContradictionFinder.find(input)
-        .map(found -> options.brief() ? invalidWithoutCounterexample() : invalid(found))
+        .map(found -> checker.isBrief() ? invalidWithoutCounterexample() : invalid(found))
         .orElseGet(() -> search(input));
   }
 
@@ -123,11 +124,11 @@ record ObjectCheck(
    * first violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
-    int lastRank = finder.calls().events().length - 1;
+    int lastRank = finder.calls().lastRank();
     if (finder.order(lastRank).isPresent()) {
       return Verdict.valid(name);
     }
-    if (options.brief()) {
+    if (checker.isBrief()) {
       return invalidWithoutCounterexample();
     }
     if (input.calls().size() <= SHORT_HISTORY_CALLS_MAX) {
@@ -198,12 +199,12 @@ record ObjectCheck(
    * budget.
    */
   private Verdict explainOrFallBack(int callCount, Supplier<Counterexample> fallback) {
-    if (options.brief()) {
+    if (checker.isBrief()) {
       return invalidWithoutCounterexample();
     }
     SearchBudget smallBudget = budget.limitedTo(BASE_CONFIGURATIONS_TO_EXPLAIN + 2L * callCount);
     Verdict searched =
-        new ObjectCheck(name, callsByObject, key, smallBudget, options).byGeneralSearch();
+        new ObjectCheck(name, callsByObject, key, smallBudget, checker).byGeneralSearch();
     return searched.validity() == Validity.INVALID
         ? searched
         : Verdict.invalid(name, fallback.get());
@@ -239,11 +240,11 @@ record ObjectCheck(
   private Verdict bySpecialized(SpecializedAlgorithm algorithm) {
     Calls calls = algorithm.calls();
     Optional<SpecializedAlgorithm.Contradiction> contradiction =
-        algorithm.contradiction(calls.events().length - 1);
+        algorithm.contradiction(calls.lastRank());
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
-    if (options.brief()) {
+    if (checker.isBrief()) {
       return invalidWithoutCounterexample();
     }
     int violatingRank = firstViolatingRank(calls, algorithm, contradiction.get());
@@ -266,7 +267,7 @@ record ObjectCheck(
       Calls calls,
       SpecializedAlgorithm algorithm,
       SpecializedAlgorithm.Contradiction contradiction) {
-    int lastRank = calls.events().length - 1;
+    int lastRank = calls.lastRank();
     int guess = FirstContradictionFinder.lastReturnRank(calls, contradiction.core(), lastRank);
     IntPredicate contradicts = rank -> algorithm.contradiction(rank).isPresent();
     return FirstContradictionFinder.firstRankWhere(
@@ -286,7 +287,7 @@ record ObjectCheck(
     if (contradiction.isEmpty()) {
       return Verdict.valid(name);
     }
-    if (options.brief()) {
+    if (checker.isBrief()) {
       return invalidWithoutCounterexample();
     }
     SearchInput input = registerCalls.searchInput();
@@ -300,7 +301,7 @@ record ObjectCheck(
       case SearchResult.Linearizable() -> Verdict.valid(name);
       case SearchResult.OutOfBudget outOfBudget ->
           Verdict.unknown(name, outOfBudget.reason(input.calls(), budget));
-      case SearchResult.NotLinearizable violation when options.brief() ->
+      case SearchResult.NotLinearizable violation when checker.isBrief() ->
           invalidWithoutCounterexample();
       case SearchResult.NotLinearizable violation when input.transitions().isCustomModel() ->
           Verdict.invalid(name, new CustomModelRefutation(input, violation, budget).explain());

@@ -45,7 +45,7 @@ final class ObjectCheckScheduler {
   private final CallsByObject callsByObject;
   private final Budget budget;
   private final int threads;
-  private final Linearizability.Options options;
+  private final Linearizability checker;
   private final long startNanos;
   private final long memoryBytes;
   private final AtomicReferenceArray<@Nullable Verdict> verdicts;
@@ -54,12 +54,12 @@ final class ObjectCheckScheduler {
   private volatile boolean isModelStillBusy;
 
   ObjectCheckScheduler(
-      CallsByObject callsByObject, Budget budget, int threads, Linearizability.Options options) {
+      CallsByObject callsByObject, Budget budget, int threads, Linearizability checker) {
     this.columns = callsByObject.columns();
     this.callsByObject = callsByObject;
     this.budget = budget;
     this.threads = threads;
-    this.options = options;
+    this.checker = checker;
     startNanos = budget.nanoClock().getAsLong();
     long heap = Runtime.getRuntime().maxMemory();
     memoryBytes = Math.min(budget.limits().memoryBytes(), heap / HEAP_DIVISOR);
@@ -133,7 +133,7 @@ final class ObjectCheckScheduler {
 
   private String verdictName(int object) {
     Object key = columns.keyAt(object);
-    return key == null ? options.name() : options.name() + " key " + key;
+    return key == null ? checker.name() : checker.name() + " key " + key;
   }
 
   /**
@@ -176,7 +176,7 @@ final class ObjectCheckScheduler {
     SearchBudget searchBudget = new SearchBudget(timeLimitNanos, budget, memoryLimitBytes);
     searches.put(object, searchBudget);
     try {
-      Verdict verdict = new ObjectCheck(name, callsByObject, object, searchBudget, options).check();
+      Verdict verdict = new ObjectCheck(name, callsByObject, object, searchBudget, checker).check();
 
       needsRetry[object] =
           verdict.validity() == Validity.UNKNOWN

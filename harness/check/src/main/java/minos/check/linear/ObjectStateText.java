@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
 import minos.check.calls.Calls;
-import minos.history.Columns;
 import minos.model.Counter;
 import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
@@ -32,12 +31,11 @@ final class ObjectStateText {
     if (model instanceof PriorityQueue) {
       return describeElements(model, remainingInPriorityQueue(calls, order));
     }
-    Columns columns = calls.columns();
+
     ArrayDeque<Object> elements = new ArrayDeque<>();
     long counterValue = model instanceof Counter counter ? counter.initialCount() : 0;
     for (int call : order) {
-      int op = calls.op()[call];
-      Object argument = columns.argumentValue(op);
+      Object argument = calls.argumentValue(call);
       switch (calls.f(call)) {
         case "dequeue" -> elements.pollFirst();
         case "pop" -> elements.pollLast();
@@ -58,12 +56,12 @@ final class ObjectStateText {
 
   /** Returns the elements with the smallest first. */
   private static List<Long> remainingInPriorityQueue(Calls calls, int[] order) {
-    Columns columns = calls.columns();
+
     Queue<Long> heap = new java.util.PriorityQueue<>();
     for (int call : order) {
       if (calls.f(call).equals("dequeue")) {
         heap.poll();
-      } else if (columns.argumentValue(calls.op()[call]) instanceof Long element) {
+      } else if (calls.argumentValue(call) instanceof Long element) {
         heap.add(element);
       }
     }

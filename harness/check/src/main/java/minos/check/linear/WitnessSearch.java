@@ -5,19 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 import minos.check.Budget;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
+import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.CountedMismatches;
 import minos.check.proof.Witness;
 import minos.check.proof.WitnessCheck;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.special.OrderFinder;
-import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.register.MismatchOrderFinder;
-import minos.check.special.register.ZoneCheck;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.model.MismatchCalls;
@@ -77,49 +76,33 @@ public record WitnessSearch(
         && callsByObject
             .operations(key)
             .anyMatch(op -> CountedMismatches.CERTAIN.includes(callsByObject.columns(), op))) {
-      CallsByObject.SearchInput input = callsByObject.searchInput(key, CountedMismatches.CERTAIN);
+      SearchInput input = callsByObject.searchInput(key, CountedMismatches.CERTAIN);
       Optional<int[]> order = onlySearch ? Optional.empty() : MismatchOrderFinder.find(input);
-      return order.map(found -> toOperationNumbers(input.calls(), found)).or(() -> bySearch(input));
+      return order.map(input.calls()::operationNumbers).or(() -> bySearch(input));
     }
     return switch (ObjectAlgorithm.choose(callsByObject, key, onlySearch)) {
-      case ObjectAlgorithm.Zones it -> byZones(it.registerCalls().calls(), it.zones());
+      case ObjectAlgorithm.Zones it -> wholeOrder(it.registerCalls().calls(), it.zones()::order);
       case ObjectAlgorithm.Appends it ->
           it.zones().isPresent()
-              ? byZones(it.registerCalls().calls(), it.zones().get())
+              ? wholeOrder(it.registerCalls().calls(), it.zones().get()::order)
               : bySearch(it.registerCalls().searchInput());
-      case ObjectAlgorithm.OrderOnly it -> byOrderFinder(it.finder());
+      case ObjectAlgorithm.OrderOnly(OrderFinder finder, SearchInput input) ->
+          finder.order(finder.calls().lastRank()).map(finder.calls()::operationNumbers);
       case ObjectAlgorithm.Elementwise it ->
-          it.search().order(budget).map(order -> toOperationNumbers(it.calls(), order));
+          it.search().order(budget).map(it.calls()::operationNumbers);
       case ObjectAlgorithm.Revisions it -> bySearch(it.guidedInput());
-      case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
+      case ObjectAlgorithm.Specialized it ->
+          wholeOrder(it.algorithm().calls(), it.algorithm()::order);
       case ObjectAlgorithm.Search it -> bySearch(it.input());
     };
   }
 
-  private static Optional<int[]> bySpecialized(SpecializedAlgorithm algorithm) {
-    Calls calls = algorithm.calls();
-    return Optional.of(toOperationNumbers(calls, algorithm.order(lastEvent(calls))));
-  }
-
-  private static Optional<int[]> byZones(Calls calls, ZoneCheck zones) {
-    return Optional.of(toOperationNumbers(calls, zones.order(lastEvent(calls))));
-  }
-
-  private static Optional<int[]> byOrderFinder(OrderFinder finder) {
-    Calls calls = finder.calls();
-    return finder.order(lastEvent(calls)).map(order -> toOperationNumbers(calls, order));
-  }
-
-  private Optional<int[]> bySearch(CallsByObject.SearchInput input) {
+  private Optional<int[]> bySearch(SearchInput input) {
     return LinearizationSearch.findOrder(input.calls(), input.transitions(), budget)
-        .map(order -> toOperationNumbers(input.calls(), order));
+        .map(input.calls()::operationNumbers);
   }
 
-  private static int lastEvent(Calls calls) {
-    return calls.events().length - 1;
-  }
-
-  private static int[] toOperationNumbers(Calls calls, int[] order) {
-    return IntStream.of(order).map(call -> calls.op()[call]).toArray();
+  private static Optional<int[]> wholeOrder(Calls calls, IntFunction<int[]> orderUpToRank) {
+    return Optional.of(calls.operationNumbers(orderUpToRank.apply(calls.lastRank())));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import minos.check.linear.SpecializedAlgorithms;
+import minos.check.online.ObjectMonitor.MonitorLimits;
 import minos.history.Mismatch;
 import minos.history.Op;
 import minos.history.Operation;
@@ -106,10 +107,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   private void reportViolation(Operation read) {
     close();
     if (violation().isEmpty()) {
-      violation =
-          Optional.of(
-              new LinearizabilityViolation(
-                  read, /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
+      violation = Optional.of(new LinearizabilityViolation(read, /* possibleStates= */ List.of()));
     }
   }
 
@@ -216,8 +214,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
         : new LinearizabilityViolation(
             new Operation(
                 refused.invocation(), refused.completion().map(discardedEffects::restoreElements)),
-            /* possibleStates= */ List.of(),
-            stripped.detectedNanos());
+            /* possibleStates= */ List.of());
   }
 
   @Override

@@ -13,15 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.check.calls.Calls;
-import minos.check.calls.CallsAfterPrefix;
 import minos.check.calls.CallsByObject;
+import minos.check.calls.CallsByObject.CallsAfterPrefix;
 import minos.check.calls.CountedMismatches;
 import minos.check.calls.RegisterCalls;
+import minos.check.search.FrontierSearch;
+import minos.check.search.FrontierSearch.SegmentSearchResult;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
-import minos.check.search.SegmentSearchResult;
 import minos.check.special.register.ZoneCheck;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
@@ -209,7 +210,7 @@ final class HistorySegment<S> {
       List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
     SegmentCalls segmentCalls = new SegmentCalls(startStates);
     return segmentCalls.toSegmentResult(
-        LinearizationSearch.searchSegment(
+        FrontierSearch.searchSegment(
             segmentCalls.calls,
             segmentCalls.searchInput.transitions(),
             budget,
@@ -308,9 +309,7 @@ final class HistorySegment<S> {
         case SearchResult.NotLinearizable violation ->
             new SegmentResult.Violated<>(
                 new LinearizabilityViolation(
-                    calls.operation(violation.call()),
-                    violation.possibleStates(),
-                    /* detectedNanos= */ 0));
+                    calls.operation(violation.call()), violation.possibleStates()));
         case SearchResult.OutOfBudget outOfBudget ->
             new SegmentResult.TooHard<>(
                 ObjectMonitor.notCheckedMessage(
@@ -332,5 +331,46 @@ final class HistorySegment<S> {
       }
       return ends;
     }
+  }
+
+  /**
+   * A possible state of an object at a segment boundary; checking can resume from here. Operations
+   * are identified by invocation index.
+   *
+   * @param settled open operations that need not be linearized later: those that already are, and
+   *     writes that may have been overwritten before any read; see {@link
+   *     minos.check.search.ResumeState}
+   * @param linearized open or indeterminate operations that are already linearized
+   * @param <S> the model's state
+   */
+  record SegmentBoundaryState<S>(S state, Set<Long> settled, Set<Long> linearized) {
+
+    /** Creates a state without open operations. */
+    static <S> SegmentBoundaryState<S> quiescent(S state) {
+      return new SegmentBoundaryState<>(state, Set.of(), Set.of());
+    }
+  }
+
+  /** The result of checking a segment of an object's history. */
+  sealed interface SegmentResult<S> {
+    /**
+     * The segment is linearizable.
+     *
+     * @param endStates the possible end states; at least one, unless no more events follow
+     * @param applied the invocation indices of indeterminate operations that certainly took effect
+     * @param observesState whether some operation observed the state
+     */
+    record Passed<S>(
+        List<SegmentBoundaryState<S>> endStates, Set<Long> applied, boolean observesState)
+        implements SegmentResult<S> {}
+
+    /** The segment is not linearizable. */
+    record Violated<S>(LinearizabilityViolation violation) implements SegmentResult<S> {}
+
+    /** Checking the segment would take too long. */
+    record TooHard<S>(String why) implements SegmentResult<S> {}
+
+    /** The segment could not be checked. */
+    record NotChecked<S>(String why) implements SegmentResult<S> {}
   }
 }

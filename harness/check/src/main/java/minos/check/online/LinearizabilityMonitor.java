@@ -16,6 +16,7 @@ import minos.check.Limits;
 import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.linear.Linearizability;
+import minos.check.online.ObjectMonitor.MonitorLimits;
 import minos.history.Op;
 import minos.model.ExternalModel;
 import minos.model.Model;

@@ -22,8 +22,8 @@ public record LinearizabilityViolation(
     Operation refused, List<String> possibleStates, long detectedNanos, boolean hasCustomModel) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  LinearizabilityViolation(Operation refused, List<String> possibleStates, long detectedNanos) {
-    this(refused, possibleStates, detectedNanos, /* hasCustomModel= */ false);
+  LinearizabilityViolation(Operation refused, List<String> possibleStates) {
+    this(refused, possibleStates, /* detectedNanos= */ 0, /* hasCustomModel= */ false);
   }
 
   LinearizabilityViolation withDetectionTime(long now, Model<?> model) {

@@ -1,6 +1,9 @@
 package minos.check.online;
 
 import java.util.Optional;
+import java.util.function.LongFunction;
+import minos.check.Budget;
+import minos.check.search.SearchBudget;
 import minos.history.Op;
 
 /** Checks one object while operations on it arrive. */
@@ -57,5 +60,20 @@ abstract class ObjectMonitor {
   static String notCheckedMessage(long index, String why) {
     return "Not checked from index %d on: %s. Run minos check on the recorded history."
         .formatted(index, why);
+  }
+
+  /**
+   * Limits for the online check of one object.
+   *
+   * @param budgetFactory creates a budget that allows the given number of search configurations
+   * @param memoryBytes the retained events may use this much memory, and a search as much again
+   * @param batchEventsMin how many new events must arrive before a specialized algorithm (one for a
+   *     single kind of object) runs again; {@link ObjectMonitor#checkPending} does not wait
+   */
+  record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int batchEventsMin) {
+    SearchBudget searchBudget(long configurations) {
+      Budget budget = budgetFactory.apply(configurations);
+      return new SearchBudget(budget.time().toNanos(), budget, memoryBytes);
+    }
   }
 }

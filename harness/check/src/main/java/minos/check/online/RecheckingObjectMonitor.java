@@ -10,6 +10,7 @@ import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
+import minos.check.online.ObjectMonitor.MonitorLimits;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
@@ -255,11 +256,9 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
         .getFirst()
         .counterexample()
         .map(counterexample ->
-            new LinearizabilityViolation(
-                counterexample.refused(), counterexample.possible(), /* detectedNanos= */ 0))
+            new LinearizabilityViolation(counterexample.refused(), counterexample.possible()))
         .orElseGet(() ->
-            new LinearizabilityViolation(
-                lastSuccessful(columns), /* possibleStates= */ List.of(), /* detectedNanos= */ 0));
+            new LinearizabilityViolation(lastSuccessful(columns), /* possibleStates= */ List.of()));
   }
 
   private static Operation lastSuccessful(Columns columns) {

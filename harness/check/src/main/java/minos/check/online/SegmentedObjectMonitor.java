@@ -14,6 +14,9 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import minos.check.calls.CountedMismatches;
+import minos.check.online.HistorySegment.SegmentBoundaryState;
+import minos.check.online.HistorySegment.SegmentResult;
+import minos.check.online.ObjectMonitor.MonitorLimits;
 import minos.check.search.SearchBudget;
 import minos.history.Mismatch;
 import minos.history.Op;
@@ -56,7 +59,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private final Model<S> model;
   private final UnresolvedOperations indeterminate;
   private final CountedMismatches counted;
-  private final SpentWrites spentWrites;
+  private final SpentWrites spentWrites = new SpentWrites();
   private final List<SegmentBoundaryState<S>> startStates = new ArrayList<>();
 
   /** Invocations of the successful operations that span the last cut. */
@@ -85,7 +88,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     this.model = model;
     indeterminate = new UnresolvedOperations(model);
     counted = CountedMismatches.NONE;
-    spentWrites = new SpentWrites(indeterminate);
+
     startStates.add(SegmentBoundaryState.quiescent(model.initial()));
   }
 
@@ -95,7 +98,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     model = original.model;
     indeterminate = original.indeterminate.copy();
     counted = CountedMismatches.POSSIBLE;
-    spentWrites = new SpentWrites(indeterminate);
+
     startStates.addAll(original.startStates);
     openAtCut.addAll(original.openAtCut);
     events.addAll(original.events);
@@ -215,7 +218,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         observesState |= passed.observesState();
         List<Call> calls = counted == CountedMismatches.NONE ? List.of() : callsBefore(length);
         cut(length);
-        spentWrites.add(calls, startStates, passed);
+        spentWrites.add(calls, passed);
         passed.applied().forEach(indeterminate::remove);
         startStates.clear();
         startStates.addAll(passed.endStates());
@@ -377,23 +380,17 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
    * The search of a segment treats writes as interchangeable if the segment does not mention their
    * values, and spends the oldest. That choice matters only if a later segment mentions the value.
    */
-  private static final class SpentWrites {
-    private final UnresolvedOperations indeterminate;
+  private final class SpentWrites {
     private final Set<Optional<Object>> values = new HashSet<>();
 
-    SpentWrites(UnresolvedOperations indeterminate) {
-      this.indeterminate = indeterminate;
-    }
-
     /** Notes the choices of a segment, whose writes must still be among the indeterminate ones. */
-    <S> void add(
-        List<Call> calls, List<SegmentBoundaryState<S>> starts, SegmentResult.Passed<S> result) {
+    void add(List<Call> calls, SegmentResult.Passed<S> result) {
       boolean hadChoice = indeterminate.indices().size() > 1;
       if (hadChoice
           && indeterminate.areOfRegister()
           && calls.stream().anyMatch(MismatchCalls::is)) {
         Set<Long> used = new HashSet<>(result.applied());
-        starts.forEach(state -> used.addAll(state.linearized()));
+        startStates.forEach(state -> used.addAll(state.linearized()));
         result.endStates().forEach(state -> used.addAll(state.linearized()));
         Set<Optional<Object>> spent = indeterminate.blindlyWrittenValues(used);
         spent.removeAll(indeterminate.mentionedValues(calls));

@@ -78,7 +78,7 @@ record SpecializedAlgorithmResult(
 
   private static SpecializedAlgorithmResult checkWith(SpecializedAlgorithm algorithm) {
     Calls calls = algorithm.calls();
-    int lastRank = calls.events().length - 1;
+    int lastRank = calls.lastRank();
     return new SpecializedAlgorithmResult(
         calls,
         algorithm.contradiction(lastRank).isPresent(),

@@ -1,11 +1,11 @@
 package minos.check.proof;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,36 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Certificate {
 
   /** The operations that contradict each other. */
-  List<Operation> operations();
+  default List<Operation> operations() {
+    return switch (this) {
+      case UnwrittenValue it -> concat(it.writes, it.reader);
+      case Overwritten it -> concat(it.sources, it.intervening, it.reader);
+      case Reappeared it ->
+          concat(it.source, it.earlierRead, it.intervening, it.reader).stream().distinct().toList();
+      case Disagreement it -> concat(it.writes, it.one, it.other);
+      case RemovedTooOften it -> concat(it.sources, it.removals);
+      case Overtaken it ->
+          Stream.of(
+                  it.earlierEnqueues,
+                  it.openDequeues,
+                  it.eventualDequeue.stream().toList(),
+                  List.of(it.enqueue, it.dequeue))
+              .flatMap(List::stream)
+              .toList();
+      case NeverEmpty it -> concat(it.addsAndRemovals, it.dequeue);
+      case PoppedFromBelow it -> concat(it.pushes, it.pops);
+      case NotSmallest it -> concat(it.addsAndRemovals, it.dequeue);
+      case HeldTwice it -> List.of(it.first, it.second);
+      case TokenDidNotIncrease it -> List.of(it.earlier, it.later);
+      case Lost it -> List.of(it.add, it.read);
+      case IncompatibleReads it -> concat(it.writes, it.one, it.other);
+      case Shrunk it -> List.of(it.earlier, it.later);
+      case Misordered it -> List.of(it.first, it.second, it.read);
+      case Miscounted it -> concat(concat(it.additions, it.baseline.stream().toList()), it.read);
+      case NoOrder it -> it.operations;
+      case InProse it -> it.operations;
+    };
+  }
 
   /** The name of the anomaly in two or three words, such as {@code stale read}. */
   default String anomalyName() {
@@ -32,12 +61,7 @@ public sealed interface Certificate {
    *     value, such as "1" for 1
    */
   record UnwrittenValue(Operation reader, @Nullable Object value, List<Operation> writes)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(writes, reader);
-    }
-  }
+      implements Certificate {}
 
   /**
    * An operation read a value that had definitely been overwritten.
@@ -65,11 +89,6 @@ public sealed interface Certificate {
       LOST_WRITE,
       /** A read of another value. */
       READ
-    }
-
-    @Override
-    public List<Operation> operations() {
-      return concat(sources, intervening, reader);
     }
 
     /**
@@ -127,12 +146,7 @@ public sealed interface Certificate {
       List<Operation> source,
       Operation earlierRead,
       Operation intervening)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(source, earlierRead, intervening, reader).stream().distinct().toList();
-    }
-  }
+      implements Certificate {}
 
   /**
    * Two reads found different values, although each value had been written before the other read
@@ -141,12 +155,7 @@ public sealed interface Certificate {
    * @param writes all operations that may have written either value
    */
   record Disagreement(Operation one, Operation other, List<Operation> writes)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(writes, one, other);
-    }
-  }
+      implements Certificate {}
 
   /**
    * A value was removed more often than it was added.
@@ -164,11 +173,6 @@ public sealed interface Certificate {
     /** How often the value had been added. */
     int timesAdded() {
       return removals.size() - 1;
-    }
-
-    @Override
-    public List<Operation> operations() {
-      return concat(sources, removals.toArray(Operation[]::new));
     }
   }
 
@@ -188,27 +192,14 @@ public sealed interface Certificate {
       List<Operation> earlierEnqueues,
       List<Operation> openDequeues,
       Optional<Operation> eventualDequeue)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      List<Operation> involved =
-          new ArrayList<>(concat(earlierEnqueues, openDequeues.toArray(Operation[]::new)));
-      eventualDequeue.ifPresent(involved::add);
-      return concat(involved, enqueue, dequeue);
-    }
-  }
+      implements Certificate {}
 
   /**
    * A dequeue or pop found the object empty, although it was non-empty throughout that operation.
    *
    * @param addsAndRemovals the operations that added or removed the values present
    */
-  record NeverEmpty(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(addsAndRemovals, dequeue);
-    }
-  }
+  record NeverEmpty(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {}
 
   /**
    * A value was popped while another value was above it. The stack was never empty between the
@@ -218,79 +209,39 @@ public sealed interface Certificate {
    * @param pushes in return order; each value was still present when the next push returned
    * @param pops the known pops of these values
    */
-  record PoppedFromBelow(List<Operation> pushes, List<Operation> pops) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(pushes, pops.toArray(Operation[]::new));
-    }
-  }
+  record PoppedFromBelow(List<Operation> pushes, List<Operation> pops) implements Certificate {}
 
   /**
    * A priority queue returned a value although it held a smaller value throughout the dequeue.
    *
    * @param addsAndRemovals the enqueues and dequeues of the smaller values
    */
-  record NotSmallest(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(addsAndRemovals, dequeue);
-    }
-  }
+  record NotSmallest(Operation dequeue, List<Operation> addsAndRemovals) implements Certificate {}
 
   /** Two operations acquired a lock, and nobody released it in between. */
-  record HeldTwice(Operation first, Operation second) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return List.of(first, second);
-    }
-  }
+  record HeldTwice(Operation first, Operation second) implements Certificate {}
 
   /** A fencing token is not greater than an earlier one. */
-  record TokenDidNotIncrease(Operation earlier, Operation later) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return List.of(earlier, later);
-    }
-  }
+  record TokenDidNotIncrease(Operation earlier, Operation later) implements Certificate {}
 
   /**
    * A read missed an element that was added earlier and cannot have been removed.
    *
    * @param read a read of all elements, or a lookup of this element
    */
-  record Lost(Operation add, Operation read) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(List.of(add), read);
-    }
-  }
+  record Lost(Operation add, Operation read) implements Certificate {}
 
   /** Two reads of a grow-only set or list each lack an element that the other found. */
   record IncompatibleReads(Operation one, Operation other, List<Operation> writes)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(writes, one, other);
-    }
-  }
+      implements Certificate {}
 
   /** A read lacks an element that an earlier read had found. */
-  record Shrunk(Operation earlier, Operation later) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(List.of(earlier), later);
-    }
-  }
+  record Shrunk(Operation earlier, Operation later) implements Certificate {}
 
   /**
    * A read found an element, but an element that was added earlier is missing or comes after it.
    */
-  record Misordered(Operation first, Operation second, Operation read) implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      return concat(List.of(first), second, read);
-    }
-  }
+  record Misordered(Operation first, Operation second, Operation read) implements Certificate {}
 
   /**
    * A counter read is outside the bounds that the additions allow.
@@ -308,14 +259,7 @@ public sealed interface Certificate {
       long bound,
       boolean isTooHigh,
       List<Operation> additions)
-      implements Certificate {
-    @Override
-    public List<Operation> operations() {
-      List<Operation> others = new ArrayList<>(additions);
-      baseline.ifPresent(others::add);
-      return concat(others, read);
-    }
-  }
+      implements Certificate {}
 
   /**
    * These operations have no linearization, regardless of all other operations.
@@ -355,8 +299,10 @@ public sealed interface Certificate {
   }
 
   private static List<Operation> concat(List<Operation> some, Operation... more) {
-    List<Operation> all = new ArrayList<>(some);
-    all.addAll(List.of(more));
-    return all;
+    return concat(some, List.of(more));
+  }
+
+  private static List<Operation> concat(List<Operation> some, List<Operation> more) {
+    return Stream.concat(some.stream(), more.stream()).toList();
   }
 }

@@ -21,26 +21,28 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
       return Optional.of("The explanation names an operation that is not in the history.");
     }
     OperationEffects effects = new OperationEffects(model);
+    ValueCertificateCheck values = new ValueCertificateCheck(effects, history);
+    QueueCertificateCheck queues = new QueueCertificateCheck(effects, history);
+    CollectionCertificateCheck collections = new CollectionCertificateCheck(effects, history);
     return switch (certificate) {
-      case Certificate.UnwrittenValue it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.Overwritten it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.Reappeared it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.Disagreement it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.RemovedTooOften it -> new ValueCertificateCheck(effects, history).check(it);
-      case Certificate.Overtaken it -> new QueueCertificateCheck(effects, history).check(it);
-      case Certificate.NeverEmpty it -> new QueueCertificateCheck(effects, history).check(it);
-      case Certificate.PoppedFromBelow it -> new QueueCertificateCheck(effects, history).check(it);
-      case Certificate.NotSmallest it -> new QueueCertificateCheck(effects, history).check(it);
+      case Certificate.UnwrittenValue it -> values.check(it);
+      case Certificate.Overwritten it -> values.check(it);
+      case Certificate.Reappeared it -> values.check(it);
+      case Certificate.Disagreement it -> values.check(it);
+      case Certificate.RemovedTooOften it -> values.check(it);
+      case Certificate.Overtaken it -> queues.check(it);
+      case Certificate.NeverEmpty it -> queues.check(it);
+      case Certificate.PoppedFromBelow it -> queues.check(it);
+      case Certificate.NotSmallest it -> queues.check(it);
       case Certificate.HeldTwice it -> new LockCertificateCheck(model, history).check(it);
       case Certificate.TokenDidNotIncrease it -> new LockCertificateCheck(model, history).check(it);
-      case Certificate.Lost it -> new CollectionCertificateCheck(effects, history).check(it);
-      case Certificate.IncompatibleReads it ->
-          new CollectionCertificateCheck(effects, history).check(it);
-      case Certificate.Shrunk it -> new CollectionCertificateCheck(effects, history).check(it);
-      case Certificate.Misordered it -> new CollectionCertificateCheck(effects, history).check(it);
+      case Certificate.Lost it -> collections.check(it);
+      case Certificate.IncompatibleReads it -> collections.check(it);
+      case Certificate.Shrunk it -> collections.check(it);
+      case Certificate.Misordered it -> collections.check(it);
       case Certificate.Miscounted it -> new CounterCertificateCheck(model, history).check(it);
       case Certificate.NoOrder it ->
-          new CollectionCertificateCheck(effects, history).hasImpossibleDuplicate(it.refused())
+          collections.hasImpossibleDuplicate(it.refused())
                   || RefusedCas.liesWithinItsValue(it, effects, history)
               ? CONFIRMED
               : new NoOrderCertificateCheck(model, history).check(it);

@@ -41,11 +41,6 @@ public final class Reasons extends AbstractList<String> {
     return of(fromSentences(sentences).stream().map(change).toList());
   }
 
-  public static List<String> without(List<String> sentences, List<String> excluded) {
-    return of(
-        fromSentences(sentences).stream().filter(it -> !excluded.contains(it.toString())).toList());
-  }
-
   @Override
   public String get(int index) {
     return reasons.get(index).toString();

@@ -61,9 +61,7 @@ public final class ContradictionShrinker {
 
   private BitSet shrink() {
     int[] invokedAfterRefusal =
-        IntStream.range(0, calls.size())
-            .filter(call -> calls.invoked()[call] > calls.returned()[refusedCall])
-            .toArray();
+        calls.where(call -> calls.invoked()[call] > calls.returned()[refusedCall]).toArray();
     if (transitions instanceof RegisterTransitions) {
       tryWithout(invokedAfterRefusal);
     } else {
@@ -151,7 +149,7 @@ public final class ContradictionShrinker {
   private void dropOrphanedReads(BitSet candidate, RegisterTransitions register) {
     for (boolean dropped = true; dropped; ) {
       dropped = false;
-      ValueReplacementFinder replacements = new ValueReplacementFinder(calls, register, candidate);
+      ValueReplacementFinder replacements = new ValueReplacementFinder(register, candidate);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
         int readValue = register.expected(calls.kind()[call]);
         boolean isReader = readValue != READS_NOTHING;
@@ -175,7 +173,7 @@ public final class ContradictionShrinker {
     boolean hasKeptSource = readValue == register.initial();
     boolean hasAnyWriter = false;
     for (int writer : writersByValue[readValue]) {
-      boolean beganInTime = calls.invoked()[writer] < calls.returned()[reader];
+      boolean beganInTime = calls.mayPrecede(writer, reader);
       if (writer != reader && beganInTime) {
         hasAnyWriter = true;
         if (candidate.get(writer)) {
@@ -196,12 +194,101 @@ public final class ContradictionShrinker {
       ValueReplacementFinder replacements,
       RegisterTransitions register) {
     for (int call = candidate.nextClearBit(0);
-        call < calls.size() && calls.invoked()[call] < calls.returned()[mismatch];
+        call < calls.size() && calls.mayPrecede(call, mismatch);
         call = candidate.nextClearBit(call + 1)) {
       if (isWriter(register, call) && replacements.replacedAt(call) >= calls.invoked()[mismatch]) {
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * Finds the event by which a written value must have been overwritten. Any later successful write
+   * proves this, as does a read of a different value. The earliest return of such a call is the
+   * answer. Events are identified by rank: their position in the object's history.
+   */
+  private final class ValueReplacementFinder {
+    /**
+     * The entry in {@link #firstReadValue} for a call that writes. It differs from every real
+     * value, since any write proves an overwrite.
+     */
+    private static final int ANY_WRITE = -2;
+
+    /** Marks a call that writes nothing, or reads no particular value. */
+    private static final int NO_VALUE = RegisterTransitions.ANY;
+
+    /** The value that each call writes; {@link #NO_VALUE} if it writes none. */
+    private final int[] written;
+
+    /** For each rank, the earliest return among the calls invoked from that rank on. */
+    private final int[] firstReturn;
+
+    /** The value that the call of {@link #firstReturn} read; {@link #ANY_WRITE} if it wrote. */
+    private final int[] firstReadValue;
+
+    /**
+     * Like {@link #firstReturn}, among the calls with another value than {@link #firstReadValue}.
+     */
+    private final int[] otherValueReturn;
+
+    /**
+     * Indexes the returns of the given calls.
+     *
+     * @param evidenceCalls the calls that may serve as evidence
+     */
+    ValueReplacementFinder(RegisterTransitions register, BitSet evidenceCalls) {
+      written = Arrays.stream(calls.kind()).map(register::writtenValue).toArray();
+      int rankCount = 2 * calls.size() + 1;
+      firstReturn = new int[rankCount + 1];
+      firstReadValue = new int[rankCount + 1];
+      otherValueReturn = new int[rankCount + 1];
+      Arrays.fill(firstReturn, Calls.NEVER);
+      Arrays.fill(firstReadValue, NO_VALUE);
+      Arrays.fill(otherValueReturn, Calls.NEVER);
+      int[] callInvokedAt = new int[rankCount];
+      Arrays.fill(callInvokedAt, -1);
+      evidenceCalls.stream().forEach(call -> callInvokedAt[calls.invoked()[call]] = call);
+      for (int rank = rankCount - 1; rank >= 0; rank--) {
+        firstReturn[rank] = firstReturn[rank + 1];
+        firstReadValue[rank] = firstReadValue[rank + 1];
+        otherValueReturn[rank] = otherValueReturn[rank + 1];
+        int invokedCall = callInvokedAt[rank];
+        if (invokedCall >= 0 && !calls.isCrashed(invokedCall)) {
+          int readValue = register.expected(calls.kind()[invokedCall]);
+          if (written[invokedCall] != NO_VALUE) {
+            recordReturn(rank, calls.returned()[invokedCall], ANY_WRITE);
+          } else if (readValue != NO_VALUE) {
+            recordReturn(rank, calls.returned()[invokedCall], readValue);
+          }
+        }
+      }
+    }
+
+    private void recordReturn(int rank, int returned, int readValue) {
+      if (returned < firstReturn[rank]) {
+        if (readValue != firstReadValue[rank]) {
+          otherValueReturn[rank] = firstReturn[rank];
+        }
+        firstReturn[rank] = returned;
+        firstReadValue[rank] = readValue;
+      } else if (readValue != firstReadValue[rank] && returned < otherValueReturn[rank]) {
+        otherValueReturn[rank] = returned;
+      }
+    }
+
+    /**
+     * The rank by which the writer's value was certainly replaced; {@link Calls#NEVER} if it was
+     * not.
+     */
+    int replacedAt(int writer) {
+      if (calls.isCrashed(writer)) {
+        return Calls.NEVER;
+      }
+      int rankAfterWrite = calls.returned()[writer] + 1;
+      return firstReadValue[rankAfterWrite] == written[writer]
+          ? otherValueReturn[rankAfterWrite]
+          : firstReturn[rankAfterWrite];
+    }
   }
 }

@@ -11,8 +11,8 @@ import minos.check.calls.StateTransitions;
 import minos.check.proof.CustomModelExplanation;
 import minos.check.proof.Reasons;
 import minos.check.proof.Step;
-import minos.check.search.LinearizationSearch;
-import minos.check.search.LinearizationSearch.Cut;
+import minos.check.search.FrontierSearch;
+import minos.check.search.FrontierSearch.Cut;
 import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
@@ -55,7 +55,7 @@ public final class CustomModelRefutation {
     int earliestStart = earliestWindowStart();
     // Start the window where the object has the fewest possible states.
     Optional<Cut> cut =
-        LinearizationSearch.narrowestCut(
+        FrontierSearch.narrowestCut(
             calls,
             transitions,
             budget,

@@ -53,9 +53,8 @@ final class ElementContradictionFinder {
       return Optional.empty();
     }
     List<Operation> removals = new ArrayList<>();
-    IntStream.range(0, calls.size())
-        .filter(
-            call -> call != refusedCall && calls.returned()[call] < calls.returned()[refusedCall])
+    calls
+        .where(call -> call != refusedCall && calls.returnsBefore(call, refusedCall))
         .mapToObj(calls::operation)
         .filter(
             operation -> !ADD_NAMES.contains(operation.f()) && element.equals(operation.result()))
@@ -63,7 +62,7 @@ final class ElementContradictionFinder {
     removals.add(refused);
     List<Operation> adds =
         addsOf(element)
-            .filter(add -> calls.invoked()[add] < calls.returned()[refusedCall])
+            .filter(add -> calls.mayPrecede(add, refusedCall))
             .mapToObj(calls::operation)
             .toList();
     return removals.size() > adds.size()
@@ -79,8 +78,8 @@ final class ElementContradictionFinder {
     if (!isSet) {
       return Optional.empty();
     }
-    return IntStream.range(0, calls.size())
-        .filter(add -> calls.precedes(add, refusedCall))
+    return calls
+        .where(add -> calls.precedes(add, refusedCall))
         .filter(add -> calls.operation(add).f().equals("add"))
         .filter(add -> observedAbsent(argumentOrEmpty(add)) && !mayBeRemovedAfter(add))
         .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
@@ -88,9 +87,8 @@ final class ElementContradictionFinder {
   }
 
   private boolean mayBeRemovedAfter(int add) {
-    return IntStream.range(0, calls.size())
-        .filter(
-            call -> call != refusedCall && calls.invoked()[call] < calls.returned()[refusedCall])
+    return calls
+        .where(call -> call != refusedCall && calls.mayPrecede(call, refusedCall))
         .filter(call -> !calls.precedes(call, add) && calls.operation(call).f().equals("remove"))
         .anyMatch(call -> argumentOrEmpty(add).equals(argumentOrEmpty(call)));
   }
@@ -124,7 +122,7 @@ final class ElementContradictionFinder {
   }
 
   private IntStream addsOf(Object element) {
-    return IntStream.range(0, calls.size()).filter(call -> isAddOf(calls.operation(call), element));
+    return calls.where(call -> isAddOf(calls.operation(call), element));
   }
 
   private static boolean isAddOf(Operation operation, Object element) {

@@ -23,7 +23,7 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
   private Optional<Certificate> heldTwice() {
     int lastReleaseReturn =
         callsNamed("release")
-            .filter(release -> calls.invoked()[release] < calls.returned()[refusedCall])
+            .filter(release -> calls.mayPrecede(release, refusedCall))
             .map(release -> calls.returned()[release])
             .max()
             .orElse(-1);
@@ -32,8 +32,7 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
       return Optional.empty();
     }
     return callsNamed("acquire")
-        .filter(acquire ->
-            acquire != refusedCall && calls.returned()[acquire] < calls.returned()[refusedCall])
+        .filter(acquire -> acquire != refusedCall && calls.returnsBefore(acquire, refusedCall))
         .filter(acquire -> calls.invoked()[acquire] > lastReleaseReturn)
         .boxed()
         .max(Comparator.comparingInt(acquire -> calls.returned()[acquire]))
@@ -47,8 +46,8 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
       return Optional.empty();
     }
     boolean refusedIsAcquire = calls.f(refusedCall).equals("acquire");
-    return IntStream.range(0, calls.size())
-        .filter(call ->
+    return calls
+        .where(call ->
             call != refusedCall
                 && !calls.isCrashed(call)
                 && hasTokenConflict(call, refusedToken.get(), refusedIsAcquire))
@@ -69,13 +68,11 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
       return token.get() > refusedToken || reusesToken;
     }
     // Concurrent calls conflict only if two acquires got the same token.
-    return reusesToken
-        && calls.f(call).equals("acquire")
-        && calls.returned()[call] < calls.returned()[refusedCall];
+    return reusesToken && calls.f(call).equals("acquire") && calls.returnsBefore(call, refusedCall);
   }
 
   private IntStream callsNamed(String f) {
-    return IntStream.range(0, calls.size()).filter(call -> calls.f(call).equals(f));
+    return calls.where(call -> calls.f(call).equals(f));
   }
 
   private Optional<Long> token(int call) {

@@ -3,7 +3,6 @@ package minos.check.refute;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import minos.check.Counterexample;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
@@ -69,9 +68,9 @@ public record RefutationFinder(
   private Certificate noOrderCertificate(BitSet core) {
     boolean mayHaveMoreStates =
         transitions.mergesStates()
-            || IntStream.range(0, calls.size())
-                .filter(calls::isCrashed)
-                .anyMatch(call -> calls.invoked()[call] < calls.returned()[violation.call()]);
+            || calls
+                .where(calls::isCrashed)
+                .anyMatch(call -> calls.mayPrecede(call, violation.call()));
     List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
         operations,

@@ -53,9 +53,7 @@ final class RegisterContradictionFinder {
     this.refusedCall = refutation.violation().call();
     this.readValueId = expected(refusedCall);
     this.sources =
-        IntStream.range(0, calls.size())
-            .filter(call -> call != refusedCall && written(call) == readValueId)
-            .toArray();
+        calls.where(call -> call != refusedCall && written(call) == readValueId).toArray();
   }
 
   private int expected(int call) {
@@ -123,7 +121,7 @@ final class RegisterContradictionFinder {
   private Optional<Certificate> replacedTwice() {
     return core.stream()
         .filter(call -> call != refusedCall && isCasFromReadValue(call))
-        .filter(call -> calls.returned()[call] < calls.returned()[refusedCall])
+        .filter(call -> calls.returnsBefore(call, refusedCall))
         .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, call)))
         .filter(call -> possibleSources().allMatch(source -> calls.precedes(source, refusedCall)))
         .boxed()
@@ -134,9 +132,8 @@ final class RegisterContradictionFinder {
   /** Looks for more compare-and-sets from the value than there were writes of it. */
   private Optional<Certificate> replacedTooOften() {
     int[] earlier =
-        IntStream.range(0, calls.size())
-            .filter(call ->
-                isCasFromReadValue(call) && calls.returned()[call] < calls.returned()[refusedCall])
+        calls
+            .where(call -> isCasFromReadValue(call) && calls.returnsBefore(call, refusedCall))
             .toArray();
     return earlier.length < timesWritten() ? Optional.empty() : Optional.of(lostUpdateBy(earlier));
   }
@@ -155,8 +152,7 @@ final class RegisterContradictionFinder {
 
   /** The calls that write the value and began before the refused call returned. */
   private IntStream possibleSources() {
-    return IntStream.of(sources)
-        .filter(source -> calls.invoked()[source] < calls.returned()[refusedCall]);
+    return IntStream.of(sources).filter(source -> calls.mayPrecede(source, refusedCall));
   }
 
   /** Looks for a value that was written once, read, replaced, and then read again. */
@@ -232,9 +228,7 @@ final class RegisterContradictionFinder {
 
   /** The writers of a value that began before the reader returned. */
   private IntStream writersOf(int valueId, int reader) {
-    return IntStream.range(0, calls.size())
-        .filter(
-            call -> written(call) == valueId && calls.invoked()[call] < calls.returned()[reader]);
+    return calls.where(call -> written(call) == valueId && calls.mayPrecede(call, reader));
   }
 
   private Optional<Certificate> findOverwritten() {
@@ -263,12 +257,12 @@ final class RegisterContradictionFinder {
   /** Whether any call read from this write or from a later acknowledged write. */
   private boolean wasNewerValueRead(int write) {
     BitSet newerValues = new BitSet();
-    IntStream.range(0, calls.size())
-        .filter(call -> writes(call) && calls.precedes(call, refusedCall))
+    calls
+        .where(call -> writes(call) && calls.precedes(call, refusedCall))
         .filter(call -> calls.invoked()[call] >= calls.invoked()[write])
         .forEach(call -> newerValues.set(written(call)));
-    return IntStream.range(0, calls.size())
-        .filter(call -> expected(call) != ANY && !calls.isCrashed(call))
+    return calls
+        .where(call -> expected(call) != ANY && !calls.isCrashed(call))
         .anyMatch(call -> newerValues.get(expected(call)));
   }
 

@@ -150,13 +150,7 @@ final class BestFirstSearch {
       }
     }
     return new SearchResult.NotLinearizable(
-        calls.callAt(furthestReturn),
-        statesAtFurthest.stream()
-            .boxed()
-            .flatMap(transitions::describeAlternatives)
-            .distinct()
-            .limit(FrontierSearch.REPORTED_STATES_MAX)
-            .toList());
+        calls.callAt(furthestReturn), FrontierSearch.describe(statesAtFurthest, transitions));
   }
 
   /**

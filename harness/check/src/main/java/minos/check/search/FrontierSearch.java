@@ -15,7 +15,7 @@ import minos.check.calls.StateTransitions;
  * the calls that it has <em>used</em> (linearized). Crashed calls have an unknown outcome, and
  * identical calls form a <em>kind</em>; see {@link SearchMoves}.
  */
-final class FrontierSearch {
+public final class FrontierSearch {
   static final int REPORTED_STATES_MAX = 20;
 
   private final Calls calls;
@@ -82,9 +82,10 @@ final class FrontierSearch {
   /**
    * Finds all states that are possible after the last event.
    *
+   * @param calls a segment's calls; some may return after its end, in a known order
    * @param starts configurations that are possible before the first event
    */
-  static SegmentSearchResult searchSegment(
+  public static SegmentSearchResult searchSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
     SearchMoves moves =
         new SearchMoves(
@@ -99,8 +100,11 @@ final class FrontierSearch {
         result, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
   }
 
-  /** Finds the position with the smallest frontier in a range of the history. */
-  static Optional<LinearizationSearch.Cut> narrowestCut(
+  /**
+   * Finds the position with the smallest frontier in a range of the history; empty if time or
+   * memory ran out.
+   */
+  public static Optional<Cut> narrowestCut(
       Calls calls,
       StateTransitions transitions,
       SearchBudget budget,
@@ -110,12 +114,12 @@ final class FrontierSearch {
         new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
     FrontierSearch search = new FrontierSearch(budget, moves);
     search.frontier.add(moves.initialConfiguration());
-    LinearizationSearch.Cut best = null;
+    Cut best = null;
     for (int at = 0; at <= lastPosition; at++) {
       boolean isNarrowest = best == null || search.frontier.size() < best.starts().size();
       if (at >= firstPosition && isNarrowest) {
         best =
-            new LinearizationSearch.Cut(
+            new Cut(
                 at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
       }
       if (best == null) { // Later, eviction could remove the states that best refers to.
@@ -130,6 +134,9 @@ final class FrontierSearch {
     }
     return Optional.ofNullable(best);
   }
+
+  /** A position in the history, with all states from which a search can resume there. */
+  public record Cut(int position, List<ResumeState> starts) {}
 
   /**
    * Explores all successors of one configuration over a few events.
@@ -350,6 +357,11 @@ final class FrontierSearch {
         states.set(seen.state(entry));
       }
     }
+    return describe(states, transitions);
+  }
+
+  /** Describes the first few of these states. */
+  static List<String> describe(BitSet states, StateTransitions transitions) {
     return states.stream()
         .boxed()
         .flatMap(transitions::describeAlternatives)
@@ -357,4 +369,12 @@ final class FrontierSearch {
         .limit(REPORTED_STATES_MAX)
         .toList();
   }
+
+  /**
+   * The result of searching one segment.
+   *
+   * @param result whether the segment is linearizable
+   * @param endStates the possible end states; empty if it is not linearizable
+   */
+  public record SegmentSearchResult(SearchResult result, List<ResumeState> endStates) {}
 }

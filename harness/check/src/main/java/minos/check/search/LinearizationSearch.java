@@ -66,19 +66,8 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Finds all possible end states of a history segment.
-   *
-   * @param calls the segment's calls; some may return after its end, in a known order
-   * @param starts the possible start states
-   */
-  public static SegmentSearchResult searchSegment(
-      Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
-    return FrontierSearch.searchSegment(calls, transitions, budget, starts);
-  }
-
-  /**
    * Searches for one linearization from any of the start states. Usually much faster than {@link
-   * #searchSegment}, which finds all end states.
+   * FrontierSearch#searchSegment}, which finds all end states.
    */
   public static SearchResult searchLastSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
@@ -117,22 +106,6 @@ public final class LinearizationSearch {
         ? bestFirstResult
         : breadthFirstResult;
   }
-
-  /**
-   * Finds, within a range of the history, the position at which the fewest configurations are
-   * possible; empty if time or memory ran out.
-   */
-  public static Optional<Cut> narrowestCut(
-      Calls calls,
-      StateTransitions transitions,
-      SearchBudget budget,
-      int firstPosition,
-      int lastPosition) {
-    return FrontierSearch.narrowestCut(calls, transitions, budget, firstPosition, lastPosition);
-  }
-
-  /** A position in the history, with all states from which a search can resume there. */
-  public record Cut(int position, List<ResumeState> starts) {}
 
   /**
    * Tries a brief breadth-first search if the history is short, then each depth-first style, and

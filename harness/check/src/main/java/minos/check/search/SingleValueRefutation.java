@@ -49,8 +49,7 @@ record SingleValueRefutation(
     BitSet inWindow = new BitSet();
     BitSet openAtStart = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      if (calls.returned()[call] >= startRank
-          && calls.invoked()[call] < calls.returned()[suspectCall]) {
+      if (calls.returned()[call] >= startRank && calls.mayPrecede(call, suspectCall)) {
         int callInWindow = inWindow.cardinality();
         openAtStart.set(callInWindow, calls.invoked()[call] < startRank && !calls.isCrashed(call));
         inWindow.set(call);

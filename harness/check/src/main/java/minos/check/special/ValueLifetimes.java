@@ -75,9 +75,7 @@ public final class ValueLifetimes {
   }
 
   private int firstToReturn(int knownTake, int call) {
-    return knownTake == NONE || calls.returned()[call] < calls.returned()[knownTake]
-        ? call
-        : knownTake;
+    return knownTake == NONE || calls.returnsBefore(call, knownTake) ? call : knownTake;
   }
 
   private Optional<Contradiction> matchTakes() {
@@ -105,7 +103,7 @@ public final class ValueLifetimes {
 
   /** The first moment after all visible events. */
   public int endMoment() {
-    return Math.min(lastRank, calls.events().length - 1) + 1;
+    return Math.min(lastRank, calls.lastRank()) + 1;
   }
 
   /** The values that pass a test and whose put began within the visible events. */

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import minos.check.Budget;
 import minos.check.calls.CountedMismatches;
+import minos.check.online.HistorySegment.SegmentBoundaryState;
+import minos.check.online.HistorySegment.SegmentResult;
 import minos.check.search.SearchBudget;
 import minos.history.Op;
 import minos.model.CasRegister;

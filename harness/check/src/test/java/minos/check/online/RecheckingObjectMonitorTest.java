@@ -18,6 +18,7 @@ import minos.check.Verdict;
 import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HistoryShape;
 import minos.check.linear.Linearizability;
+import minos.check.online.ObjectMonitor.MonitorLimits;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;

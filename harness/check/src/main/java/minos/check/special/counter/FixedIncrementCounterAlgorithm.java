@@ -283,7 +283,7 @@ public record FixedIncrementCounterAlgorithm(
     private Contradiction noOrder(int read) {
       BitSet begunCalls = new BitSet();
       for (int call = 0; call < observedAdds.length; call++) {
-        begunCalls.set(call, calls.invoked()[call] < calls.returned()[read]);
+        begunCalls.set(call, calls.mayPrecede(call, read));
       }
       return Contradiction.noOrder(calls, begunCalls, read);
     }

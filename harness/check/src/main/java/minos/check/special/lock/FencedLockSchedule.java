@@ -11,8 +11,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import minos.check.calls.Calls;
 import minos.check.special.SpecializedAlgorithm;
-import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
-import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
+import minos.check.special.lock.FencedLockAlgorithm.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ final class FencedLockSchedule {
   private static final int NO_TOKEN = NO_CALL;
   private static final int FAILED = -1;
 
-  private final FencedLockCalls lockCalls;
+  private final FencedLockAlgorithm lock;
   private final LockTokens tokens;
   private final Calls calls;
   private final int lastRank;
@@ -75,12 +74,12 @@ final class FencedLockSchedule {
   private boolean isHeld;
 
   private FencedLockSchedule(
-      FencedLockCalls lockCalls, LockTokens tokens, int lastRank, boolean isRelaxed) {
-    this.lockCalls = lockCalls;
+      FencedLockAlgorithm lock, LockTokens tokens, int lastRank, boolean isRelaxed) {
+    this.lock = lock;
     this.tokens = tokens;
     this.lastRank = lastRank;
     this.isRelaxed = isRelaxed;
-    calls = lockCalls.calls();
+    calls = lock.calls();
     tokenlessReleases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
   }
 
@@ -90,9 +89,9 @@ final class FencedLockSchedule {
    * @param lastRank the position of the last event to consider
    * @param isRelaxed whether to return a possibly wrong order in inconclusive cases
    */
-  static Optional<int[]> order(FencedLockCalls lockCalls, int lastRank, boolean isRelaxed) {
-    return LockTokens.of(lockCalls, lastRank)
-        .flatMap(tokens -> new FencedLockSchedule(lockCalls, tokens, lastRank, isRelaxed).order());
+  static Optional<int[]> order(FencedLockAlgorithm lock, int lastRank, boolean isRelaxed) {
+    return LockTokens.of(lock, lastRank)
+        .flatMap(tokens -> new FencedLockSchedule(lock, tokens, lastRank, isRelaxed).order());
   }
 
   private Optional<int[]> order() {
@@ -128,7 +127,7 @@ final class FencedLockSchedule {
 
   private void onInvoke(int call) {
     boolean isCrashed = isCrashed(call);
-    switch (lockCalls.role()[call]) {
+    switch (lock.role()[call]) {
       case ACQUIRE -> {
         if (isCrashed) {
           crashedAcquires.add(call);
@@ -136,12 +135,12 @@ final class FencedLockSchedule {
         }
       }
       case RELEASE -> {
-        if (lockCalls.token()[call] == NO_TOKEN) {
+        if (lock.token()[call] == NO_TOKEN) {
           (isCrashed ? crashedTokenlessReleases : tokenlessReleases).add(call);
         }
       }
       case READ -> {
-        if (!isCrashed && lockCalls.token()[call] == NO_TOKEN) {
+        if (!isCrashed && lock.token()[call] == NO_TOKEN) {
           unlockedReads.add(call);
           applyUnlockedReads();
         }
@@ -167,16 +166,16 @@ final class FencedLockSchedule {
    * @return the last event processed; {@link #FAILED} if the call cannot be linearized
    */
   private int onReturn(int call, int at) {
-    int token = lockCalls.token()[call];
+    int token = lock.token()[call];
     if (linearized.get(call)) {
       return at;
     }
     if (token == NO_TOKEN) { // A read that found the lock free, or a tokenless release.
       boolean isDone =
-          lockCalls.role()[call] == Role.READ ? tryRelease(at) : tryTokenlessRelease(call, at);
+          lock.role()[call] == Role.READ ? tryRelease(at) : tryTokenlessRelease(call, at);
       return isDone ? at : FAILED;
     }
-    boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
+    boolean isRelease = lock.role()[call] == Role.RELEASE;
     int heldUntil = at;
     if (tokens.holdByToken[token] > currentHold) {
       // The token's hold must begin now, and last until the last call with that token has begun.
@@ -212,10 +211,10 @@ final class FencedLockSchedule {
 
   /** Whether a call is an acquire or read of the current token or an earlier one. */
   private boolean belongsToStartedHold(int call) {
-    int token = lockCalls.token()[call];
+    int token = lock.token()[call];
     return token != NO_TOKEN
         && tokens.holdByToken[token] <= currentHold
-        && lockCalls.role()[call] != Role.RELEASE;
+        && lock.role()[call] != Role.RELEASE;
   }
 
   /**
@@ -227,8 +226,8 @@ final class FencedLockSchedule {
       int call = calls.callAt(later);
       boolean isDueTokenlessRelease =
           calls.isReturnAt(later)
-              && lockCalls.role()[call] == Role.RELEASE
-              && lockCalls.token()[call] == NO_TOKEN
+              && lock.role()[call] == Role.RELEASE
+              && lock.token()[call] == NO_TOKEN
               && !linearized.get(call);
       if (isDueTokenlessRelease && (calls.invoked()[call] > at || !tryTokenlessRelease(call, at))) {
         return false;

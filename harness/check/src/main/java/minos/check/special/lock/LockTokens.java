@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.check.calls.Calls;
 import minos.check.special.SpecializedAlgorithm;
-import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
-import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
+import minos.check.special.lock.FencedLockAlgorithm.Role;
 
 /**
  * Indexes a lock's calls by fencing token, for a prefix of the history. Tokens are numbered from 0
@@ -64,9 +63,9 @@ final class LockTokens {
    *
    * @param lastRank the position of the last event to consider
    */
-  static Optional<LockTokens> of(FencedLockCalls lockCalls, int lastRank) {
-    LockTokens tokens = new LockTokens(lockCalls.tokenCount());
-    if (!tokens.collect(lockCalls, lastRank)) {
+  static Optional<LockTokens> of(FencedLockAlgorithm lock, int lastRank) {
+    LockTokens tokens = new LockTokens(lock.tokenCount());
+    if (!tokens.collect(lock, lastRank)) {
       return Optional.empty();
     }
     tokens.indexHeldTokens();
@@ -74,17 +73,17 @@ final class LockTokens {
   }
 
   /** Groups the calls by token; false if a token was acquired or released twice. */
-  private boolean collect(FencedLockCalls lockCalls, int lastRank) {
-    Calls calls = lockCalls.calls();
+  private boolean collect(FencedLockAlgorithm lock, int lastRank) {
+    Calls calls = lock.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {
-      int token = lockCalls.token()[call];
-      if (token == FencedLockCalls.NO_TOKEN) {
+      int token = lock.token()[call];
+      if (token == FencedLockAlgorithm.NO_TOKEN) {
         continue;
       }
       boolean hasReturned = calls.returned()[call] <= lastRank;
       if (hasReturned) {
         lastInvocation[token] = calls.invoked()[call];
-        switch (lockCalls.role()[call]) {
+        switch (lock.role()[call]) {
           case READ -> reads.get(token).add(call);
           case ACQUIRE -> {
             if (acquire[token] != NONE) {
@@ -101,7 +100,7 @@ final class LockTokens {
             release[token] = call;
           }
         }
-      } else if (lockCalls.role()[call] == Role.RELEASE && release[token] == NONE) {
+      } else if (lock.role()[call] == Role.RELEASE && release[token] == NONE) {
         release[token] = call;
       }
     }

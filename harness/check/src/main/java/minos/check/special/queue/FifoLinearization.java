@@ -29,14 +29,14 @@ import minos.check.special.ValueLifetimes;
 final class FifoLinearization {
   private static final int NO_CALL = SpecializedAlgorithm.NO_CALL;
 
-  private final FifoMatch match;
+  private final FifoQueueAlgorithm match;
   private final ValueLifetimes lifetimes;
   private final int[] order;
   private int size;
   private int lastPutAt;
   private int lastTakeAt;
 
-  FifoLinearization(FifoMatch match) {
+  FifoLinearization(FifoQueueAlgorithm match) {
     this.match = match;
     lifetimes = match.lifetimes();
     order = new int[match.calls().size()];

@@ -20,7 +20,7 @@ import minos.history.Indices;
  */
 final class ChainLinearization {
 
-  private final Calls calls;
+  private final ReadsFromRelation readsFrom;
 
   /** For each value, the calls that only read it. */
   private final Indices.Groups readers;
@@ -52,12 +52,13 @@ final class ChainLinearization {
    *
    * @param expected for each call, the value that it observed, or {@code ANY} for none
    * @param written for each call, the value that it wrote, or {@code ANY} for none
-   * @param lastRank the position of the last event to consider
    */
-  ChainLinearization(Calls calls, int[] expected, int[] written, int valueCount, int lastRank) {
-    this.calls = calls;
+  ChainLinearization(ReadsFromRelation readsFrom, int[] expected, int[] written) {
+    this.readsFrom = readsFrom;
+    int valueCount = readsFrom.writerByValue.length;
     IntPredicate isCompletedRead =
-        call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= lastRank;
+        call ->
+            written[call] == RegisterTransitions.ANY && readsFrom.returnedAt(call) != Calls.NEVER;
     // A call with group -1, which is also ANY, belongs to no group.
     readers =
         Indices.grouped(
@@ -77,8 +78,14 @@ final class ChainLinearization {
     chains.getLast().calls().add(call);
   }
 
+  /** Appends the writes and reads of all values of a chain to the current chain. */
+  void addAll(ValueChain chain, ValueChainBuilder builder) {
+    addWriteAndReads(readsFrom.writerByValue[chain.firstValue()], chain.firstValue());
+    builder.casCalls(chain).forEach(call -> addWriteAndReads(call, readsFrom.written[call]));
+  }
+
   /** Appends the call that wrote a value, if any, and all reads of that value. */
-  void addWriteAndReads(int call, int value) {
+  private void addWriteAndReads(int call, int value) {
     List<Integer> chain = chains.getLast().calls();
     if (call != SpecializedAlgorithm.NO_CALL) {
       chain.add(call);
@@ -96,6 +103,6 @@ final class ChainLinearization {
             .flatMap(chain -> chain.calls().stream())
             .mapToInt(Integer::intValue)
             .toArray();
-    return CallSorting.insertByRealTime(calls, order, noOpCalls);
+    return CallSorting.insertByRealTime(readsFrom.calls, order, noOpCalls);
   }
 }

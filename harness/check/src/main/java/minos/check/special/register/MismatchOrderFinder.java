@@ -58,7 +58,7 @@ public final class MismatchOrderFinder {
   private static Optional<RegisterCalls> withUniqueValues(RegisterCalls original) {
     Calls calls = original.calls();
     return RepeatedValueAlgorithm.of(original)
-        .flatMap(finder -> finder.order(calls.events().length - 1))
+        .flatMap(finder -> finder.order(calls.lastRank()))
         .map(order -> {
           int[] written = original.written().clone();
           int valueCount = original.valueCount();

@@ -119,7 +119,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       return Optional.empty();
     }
     RepeatedValueTimeline timeline =
-        new RepeatedValueTimeline(Math.min(lastRank, calls.events().length - 1));
+        new RepeatedValueTimeline(Math.min(lastRank, calls.lastRank()));
     for (int i = 0; i < chains.all().size(); i++) {
       addChain(timeline, i);
     }
@@ -172,12 +172,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
    */
   private int[] expandToCalls(int[] tasks) {
     ChainLinearization linearization =
-        new ChainLinearization(
-            calls,
-            registerCalls.expected(),
-            registerCalls.written(),
-            readsFrom.writerByValue.length,
-            readsFrom.lastRank);
+        new ChainLinearization(readsFrom, registerCalls.expected(), registerCalls.written());
     for (int position = 0; position < tasks.length; position++) {
       // Chains are sorted by their time intervals. The tasks are in order already, so the
       // position serves as both ends of the interval.
@@ -185,12 +180,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       if (tasks[position] < calls.size()) {
         linearization.add(tasks[position]);
       } else {
-        ValueChain chain = chains.all().get(tasks[position] - calls.size());
-        linearization.addWriteAndReads(
-            readsFrom.writerByValue[chain.firstValue()], chain.firstValue());
-        chains
-            .casCalls(chain)
-            .forEach(call -> linearization.addWriteAndReads(call, readsFrom.written[call]));
+        linearization.addAll(chains.all().get(tasks[position] - calls.size()), chains);
       }
     }
     return linearization.order();

@@ -1,12 +1,13 @@
 package minos.check.special.register;
 
+import static minos.check.calls.RegisterTransitions.ANY;
+
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterCalls;
-import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
@@ -29,6 +30,8 @@ import minos.check.special.SpecializedAlgorithm;
  */
 public final class ZoneCheck {
   private static final int NONE = -1;
+
+  private static final int NO_CHAIN = SpecializedAlgorithm.NO_CALL;
 
   private final ReadsFromRelation readsFrom;
   private final ValueChainBuilder chains;
@@ -108,21 +111,12 @@ public final class ZoneCheck {
     if (contradiction(lastRank).isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
-    int[] written = readsFrom.written;
     ChainLinearization linearization =
-        new ChainLinearization(
-            readsFrom.calls,
-            readsFrom.expected,
-            written,
-            readsFrom.writerByValue.length,
-            readsFrom.lastRank);
+        new ChainLinearization(readsFrom, readsFrom.expected, readsFrom.written);
     for (ValueChain chain : chains.all()) {
-      int head = chain.firstValue();
+
       linearization.startChain(chain.firstReturn(), chain.lastInvocation());
-      linearization.addWriteAndReads(
-          head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writerByValue[head],
-          head);
-      chains.casCalls(chain).forEach(call -> linearization.addWriteAndReads(call, written[call]));
+      linearization.addAll(chain, chains);
     }
     return linearization.order();
   }
@@ -159,15 +153,6 @@ public final class ZoneCheck {
     return chains.possibleFinalValues();
   }
 
-  /**
-   * The calls that no later call can depend on; requires that there is no contradiction.
-   *
-   * @param rank the first rank at which future calls may begin or return
-   */
-  public BitSet discardable(int rank) {
-    return new DiscardableRegisterCalls(readsFrom, chains).findBefore(rank);
-  }
-
   /** Adds the values that open calls, other than the returning one, could write next. */
   private void addOpenWrites(BitSet possible, int returningCall) {
     int[] expected = readsFrom.expected;
@@ -179,8 +164,7 @@ public final class ZoneCheck {
         if (call == returningCall || !isOpenUnreadWrite(call)) {
           continue;
         }
-        boolean canApply =
-            expected[call] == RegisterTransitions.ANY || possible.get(expected[call]);
+        boolean canApply = expected[call] == ANY || possible.get(expected[call]);
         if (canApply && !possible.get(written[call])) {
           possible.set(written[call]);
           changed = true;
@@ -193,7 +177,78 @@ public final class ZoneCheck {
     int value = readsFrom.written[call];
     // returnedAt is also NEVER for a call that returns only after the checked prefix.
     boolean isOpen = readsFrom.returnedAt(call) == Calls.NEVER && !readsFrom.calls.isCrashed(call);
-    boolean writes = value != RegisterTransitions.ANY;
+    boolean writes = value != ANY;
     return writes && isOpen && readsFrom.provingReadByValue[value] == NONE;
+  }
+
+  /**
+   * The calls that no later call can depend on; requires that there is no contradiction. A chain is
+   * discardable once its calls have returned and no call can extend it.
+   *
+   * @param rank the first event position at which future calls may begin or return
+   */
+  public BitSet discardable(int rank) {
+    Calls calls = readsFrom.calls;
+    int[] chainOf = chainOfEachCall();
+    boolean[] isChainDiscardable = overwrittenChains(rank);
+    for (int call = 0; call < calls.size(); call++) {
+      boolean returnsLater = !calls.isCrashed(call) && calls.returned()[call] >= rank;
+      if (chainOf[call] != NO_CHAIN && returnsLater) {
+        isChainDiscardable[chainOf[call]] = false;
+      }
+    }
+    BitSet discardable = new BitSet();
+    for (int call = 0; call < calls.size(); call++) {
+      boolean isNoOp = readsFrom.expected[call] == ANY && readsFrom.written[call] == ANY;
+      discardable.set(
+          call,
+          chainOf[call] == NO_CHAIN
+              ? isNoOp && calls.returned()[call] < rank
+              : isChainDiscardable[chainOf[call]]);
+    }
+    return discardable;
+  }
+
+  /**
+   * For each chain, whether it was overwritten before the given rank. Of the chains with a return
+   * before that rank, the "latest" is the one with the last invocation. Discarding an overwritten
+   * chain loses no violation: a later call that reads from it would contradict the latest chain,
+   * which is kept. Nor can the two chains conflict, since the latest chain's last invocation
+   * follows the overwritten chain's first return.
+   */
+  private boolean[] overwrittenChains(int rank) {
+    List<ValueChain> all = chains.all();
+    int latestInvocation =
+        all.stream()
+            .filter(chain -> chain.firstReturn() < rank)
+            .mapToInt(ValueChain::lastInvocation)
+            .reduce(ValueChain.BEFORE_ALL, Math::max);
+    boolean[] isOverwritten = new boolean[all.size()];
+    for (int i = 0; i < isOverwritten.length; i++) {
+      boolean isLatestChain = all.get(i).lastInvocation() == latestInvocation;
+      isOverwritten[i] = !isLatestChain && all.get(i).firstReturn() < latestInvocation;
+    }
+    return isOverwritten;
+  }
+
+  /** The chain of each call. An unapplied CAS maps to the chain of its expected value. */
+  private int[] chainOfEachCall() {
+    int[] chainByValue = new int[readsFrom.writerByValue.length];
+    Arrays.fill(chainByValue, NO_CHAIN);
+    for (int i = 0; i < chains.all().size(); i++) {
+      int chainIndex = i;
+      chainByValue[chains.all().get(i).firstValue()] = chainIndex;
+      chains
+          .casCalls(chains.all().get(i))
+          .forEach(cas -> chainByValue[readsFrom.written[cas]] = chainIndex);
+    }
+    int[] chainByCall = new int[readsFrom.calls.size()];
+    for (int call = 0; call < chainByCall.length; call++) {
+      int written = readsFrom.written[call];
+      boolean wasWriteApplied = written != ANY && chainByValue[written] != NO_CHAIN;
+      int value = wasWriteApplied ? written : readsFrom.expected[call];
+      chainByCall[call] = value == ANY ? NO_CHAIN : chainByValue[value];
+    }
+    return chainByCall;
   }
 }

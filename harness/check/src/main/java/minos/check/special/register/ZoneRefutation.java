@@ -41,7 +41,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
   }
 
   private EarliestViolation findEarliest(BitSet contradiction, SearchBudget budget) {
-    int knownFailingEvent = lastReturn(contradiction, calls.events().length - 1).getAsInt();
+    int knownFailingEvent = lastReturn(contradiction, calls.lastRank()).getAsInt();
     int firstFailingEvent =
         FirstContradictionFinder.find(
             knownFailingEvent,

@@ -1,5 +1,6 @@
 package minos.check.special.stack;
 
+import java.util.Arrays;
 import java.util.Optional;
 import minos.check.calls.Calls;
 import minos.check.special.DistinctValueCalls;
@@ -39,7 +40,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
    * general search.
    */
   boolean isConclusive() {
-    int lastRank = calls().events().length - 1;
+    int lastRank = calls().lastRank();
     return crashedTakes.length == 0
         || contradiction(lastRank).isPresent()
         || findOrder(lastRank).isPresent();
@@ -98,5 +99,53 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * The result of trying to linearize the calls on a stack or priority queue, after {@link
+   * CrashedTakeMatcher} has guessed which value each crashed pop or dequeue (one of unknown
+   * outcome) removed.
+   *
+   * @param order the linearization; empty if there is none with these guesses
+   * @param blockingValues the values that prevent a linearization
+   * @param deadline the event by which at least one blocking value must be removed
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record OrderAttempt(Optional<int[]> order, int[] blockingValues, int deadline) {
+    static OrderAttempt succeeded(int[] order) {
+      return new OrderAttempt(Optional.of(order), new int[0], 0);
+    }
+
+    static OrderAttempt failed(int[] blockingValues, int deadline) {
+      return new OrderAttempt(Optional.empty(), blockingValues, deadline);
+    }
+  }
+
+  /**
+   * A Fenwick tree for suffix minima, with O(log n) updates and queries. Positions are mirrored,
+   * which turns suffixes into the prefixes that such a tree supports.
+   */
+  static final class SuffixMinimum {
+    private final int[] tree;
+
+    SuffixMinimum(int positions) {
+      tree = new int[positions + 1];
+      Arrays.fill(tree, Integer.MAX_VALUE);
+    }
+
+    void add(int position, int number) {
+      for (int node = tree.length - 1 - position; node < tree.length; node += node & -node) {
+        tree[node] = Math.min(tree[node], number);
+      }
+    }
+
+    /** The minimum at or after a position; {@link Integer#MAX_VALUE} if there is none. */
+    int minimumFrom(int position) {
+      int smallest = Integer.MAX_VALUE;
+      for (int node = tree.length - 1 - position; node > 0; node -= node & -node) {
+        smallest = Math.min(smallest, tree[node]);
+      }
+      return smallest;
+    }
   }
 }
