@@ -78,7 +78,7 @@ final class AddsByElement {
     if (possibleAdd == null) {
       return Optional.of(Reason.format("but its add failed: %s", history.describe(attempt)));
     }
-    return history.invokedAt(possibleAdd) > history.completedAt(read)
+    return history.precedes(read, possibleAdd)
         ? Optional.of(
             Reason.format("but it was added only later: %s", history.describe(possibleAdd)))
         : Optional.empty();

@@ -94,7 +94,7 @@ final class BroadcastCheck {
     List<Map.Entry<Object, Integer>> missing =
         proofByElement.entrySet().stream()
             .filter(proof -> !elementsRead.contains(proof.getKey()))
-            .filter(proof -> history.completedAt(proof.getValue()) < history.invokedAt(read))
+            .filter(proof -> history.precedes(proof.getValue(), read))
             .sorted(Map.Entry.comparingByValue())
             .toList();
     if (!missing.isEmpty()) {

@@ -126,6 +126,11 @@ public record ObjectHistory(Columns columns, int[] events) {
     return columns.completed(operation);
   }
 
+  /** Whether the first operation completed before the second was invoked. */
+  public boolean precedes(int first, int second) {
+    return completedAt(first) < invokedAt(second);
+  }
+
   /** Returns whichever of two completed operations completed first. */
   int whicheverCompletedFirst(int one, int other) {
     return completedAt(one) <= completedAt(other) ? one : other;
@@ -200,6 +205,11 @@ public record ObjectHistory(Columns columns, int[] events) {
       case Object other ->
           throw badInput(operation, f(operation) + " returns a list, not " + other);
     };
+  }
+
+  /** The list that an operation returned; nil counts as the empty list. */
+  public List<?> resultElements(int operation) {
+    return resultList(operation).orElse(List.of());
   }
 
   /** Formats the count and the first few elements, such as {@code 3 elements (4, 17, 21)}. */

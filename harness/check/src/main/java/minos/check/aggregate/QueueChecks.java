@@ -114,7 +114,7 @@ final class QueueChecks {
   /** The elements that a completed dequeue or drain returned. */
   private List<?> dequeuedElements(int operation) {
     if (history.f(operation).equals("drain")) {
-      return history.resultList(operation).orElse(List.of());
+      return history.resultElements(operation);
     }
     Object element = history.result(operation);
     return element == null ? List.of() : List.of(element);

@@ -53,7 +53,7 @@ final class SetCheck {
     // Skip the last read if its unexpected elements were just reported.
     List<Integer> readsToCheck = hasUnexpected ? reads.subList(0, reads.size() - 1) : reads;
     for (int read : readsToCheck) {
-      additions.checkRead(read, history.resultList(read).orElse(List.of()), findings);
+      additions.checkRead(read, history.resultElements(read), findings);
     }
   }
 

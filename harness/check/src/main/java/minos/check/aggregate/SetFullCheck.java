@@ -106,7 +106,7 @@ final class SetFullCheck {
   }
 
   private List<?> elementsRead(int read) {
-    return history.resultList(read).orElse(List.of());
+    return history.resultElements(read);
   }
 
   private void onEvent(int operation, boolean isCompletion) {
@@ -134,7 +134,7 @@ final class SetFullCheck {
     if (trace != null) {
       markKnown(trace, read);
       trace.lastFoundAt = Math.max(trace.lastFoundAt, history.invokedAt(read));
-      if (history.completedAt(trace.provenBy) < history.invokedAt(read)) {
+      if (history.precedes(trace.provenBy, read)) {
         trace.confirmingReads++;
       }
     }
@@ -228,7 +228,7 @@ final class SetFullCheck {
   /** The first read that began after the element was known but missed it. */
   private int firstStaleRead(ElementTrace trace) {
     return reads.stream()
-        .filter(read -> history.invokedAt(read) > history.completedAt(trace.provenBy))
+        .filter(read -> history.precedes(trace.provenBy, read))
         .filter(read -> !elementsRead(read).contains(trace.element))
         .findFirst()
         .orElseThrow();

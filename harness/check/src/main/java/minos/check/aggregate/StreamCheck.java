@@ -50,15 +50,13 @@ final class StreamCheck {
   }
 
   private List<?> messages(int fetch) {
-    return history.isOk(fetch) ? history.resultList(fetch).orElse(List.of()) : List.of();
+    return history.isOk(fetch) ? history.resultElements(fetch) : List.of();
   }
 
   private boolean hasOnlyPublished(int fetch) {
     for (Object message : messages(fetch)) {
       Integer publish = publishes.get(message);
-      if (publish == null
-          || history.isFailed(publish)
-          || history.invokedAt(publish) > history.completedAt(fetch)) {
+      if (publish == null || history.isFailed(publish) || history.precedes(fetch, publish)) {
         findings.report("%s got %s, which nobody had published.", history.describe(fetch), message);
         return false;
       }

@@ -150,8 +150,7 @@ final class TransfersCheck {
     int lastFinalRead = Collections.max(finalReads);
     List<Integer> acknowledgedBeforeRead =
         deposits.stream()
-            .filter(it ->
-                history.isOk(it) && history.completedAt(it) < history.invokedAt(lastFinalRead))
+            .filter(it -> history.isOk(it) && history.precedes(it, lastFinalRead))
             .toList();
     List<Integer> acknowledged =
         acknowledgedBeforeRead.stream()

@@ -240,7 +240,7 @@ public final class KafkaCheck {
       }
       logOf(message)
           .sender(message.payload())
-          .filter(send -> history.invokedAt(send) > history.completedAt(poll))
+          .filter(send -> history.precedes(poll, send))
           .ifPresent(send ->
               findings.report(
                   "%s before %s began.", describePoll(message), history.describe(send)));

@@ -165,8 +165,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
 
   /** Whether the message's send or poll succeeded before the final read began. */
   private boolean isKnownBefore(Message message, int finalRead) {
-    return history.isOk(message.operation())
-        && history.completedAt(message.operation()) < history.invokedAt(finalRead);
+    return history.isOk(message.operation()) && history.precedes(message.operation(), finalRead);
   }
 
   private void reportLoss(String loss, Message example, int finalRead) {

@@ -73,7 +73,8 @@ final class ChangeLog {
     }
     Integer sameRevisionTxn = txnByRevision.putIfAbsent(revision, transaction);
     if (sameRevisionTxn != null) {
-      reportConflict(
+      violations.add(
+          Rule.ONE_HISTORY,
           Reason.format(
               "%s and %s have both made revision %d.",
               history.describe(sameRevisionTxn), history.describe(transaction), revision),
@@ -138,8 +139,7 @@ final class ChangeLog {
       violations.report(Rule.ONE_HISTORY, "%s, which nobody wrote.", change.describe(history));
       return false;
     }
-    if (history.isFailed(writer)
-        || history.invokedAt(writer) > history.completedAt(change.observer())) {
+    if (history.isFailed(writer) || history.precedes(change.observer(), writer)) {
       violations.report(
           Rule.ONE_HISTORY,
           "%s, although %s %s.",
@@ -209,9 +209,5 @@ final class ChangeLog {
     return Optional.ofNullable(byKey.get(key))
         .map(it -> it.floorEntry(upTo))
         .map(Map.Entry::getValue);
-  }
-
-  private void reportConflict(Reason sentence, int offender, int... others) {
-    violations.add(Rule.ONE_HISTORY, sentence, offender, others);
   }
 }

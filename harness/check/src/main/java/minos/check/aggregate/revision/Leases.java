@@ -36,8 +36,7 @@ final class Leases {
   /** Whether a lease was granted, and nobody had begun to revoke it when the operation ended. */
   boolean outlives(long lease, int operation) {
     Integer revoke = firstRevokes.get(lease);
-    return granted.contains(lease)
-        && (revoke == null || history.invokedAt(revoke) > history.completedAt(operation));
+    return granted.contains(lease) && (revoke == null || history.precedes(operation, revoke));
   }
 
   void addPuts(int txn) {

@@ -253,7 +253,7 @@ public final class WatchCheck {
     long reachedRevision = finalWatch.lastRevision();
     log.revisions().tailSet(reachedRevision, /* inclusive= */ false).stream()
         .flatMap(revision -> log.transactionAt(revision).stream())
-        .filter(txn -> history.completedAt(txn) < history.invokedAt(finalWatch.operation()))
+        .filter(txn -> history.precedes(txn, finalWatch.operation()))
         .findFirst()
         .ifPresent(txn ->
             violations.report(
@@ -281,7 +281,7 @@ public final class WatchCheck {
     int finalWatch = Collections.max(finalWatches);
     history.okOperationsInCompletionOrder(WRITE).stream()
         .filter(write ->
-            history.completedAt(write) < history.invokedAt(finalWatch)
+            history.precedes(write, finalWatch)
                 && !log.containsValue(history.nonNullArgument(write)))
         .findFirst()
         .ifPresent(write ->

@@ -110,9 +110,7 @@ final class WatchLogCheck {
     int watch = delivery.watch();
     Integer write = writes.get(delivery.value());
     Reason got = Reason.format("%s got %s", history.describe(watch), delivery.value());
-    if (write == null
-        || history.isFailed(write)
-        || history.invokedAt(write) > history.completedAt(watch)) {
+    if (write == null || history.isFailed(write) || history.precedes(watch, write)) {
       violations.report(Rule.ONE_HISTORY, "%s, which nobody had written.", got);
       return;
     }

@@ -50,7 +50,7 @@ public final class AdyaG2Check {
       return findings;
     }
     history.okOperationsInCompletionOrder("read").stream()
-        .filter(read -> history.resultList(read).orElse(List.of()).size() > 1)
+        .filter(read -> history.resultElements(read).size() > 1)
         .findFirst()
         .ifPresent(read ->
             findings.report(
@@ -60,11 +60,8 @@ public final class AdyaG2Check {
       int insert = inserts.getFirst();
       history.okOperationsInCompletionOrder("read").stream()
           .filter(read ->
-              history.completedAt(insert) < history.invokedAt(read)
-                  && !history
-                      .resultList(read)
-                      .orElse(List.of())
-                      .contains(history.nonNullArgument(insert)))
+              history.precedes(insert, read)
+                  && !history.resultElements(read).contains(history.nonNullArgument(insert)))
           .findFirst()
           .ifPresent(read ->
               findings.report(

@@ -27,7 +27,7 @@ public final class CausalReverseCheck {
     Map<Object, Integer> writeByElement = history.writesByElement();
     List<Integer> acknowledgedWrites = history.okOperationsInCompletionOrder("write");
     for (int read : history.okOperationsInCompletionOrder("read")) {
-      Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
+      Set<Object> elementsRead = new HashSet<>(history.resultElements(read));
       int lastSeenWrite = -1; // operations are numbered in order of invocation
       for (Object element : elementsRead) {
         Integer write = writeByElement.get(element);
@@ -47,7 +47,7 @@ public final class CausalReverseCheck {
       }
       int laterWrite = lastSeenWrite;
       acknowledgedWrites.stream()
-          .takeWhile(write -> history.completedAt(write) < history.invokedAt(laterWrite))
+          .takeWhile(write -> history.precedes(write, laterWrite))
           .filter(write -> !elementsRead.contains(history.nonNullArgument(write)))
           .findFirst()
           .ifPresent(missed ->

@@ -47,7 +47,7 @@ public final class DirtyReadCheck {
   private static void checkRows(ObjectHistory history, CheckFindings findings) {
     Map<Object, Integer> writes = history.writesByElement();
     for (int read : findings.okReadsOrAddDoubt()) {
-      List<?> values = history.resultList(read).orElse(List.of()).stream().distinct().toList();
+      List<?> values = history.resultElements(read).stream().distinct().toList();
       for (Object value : values) {
         Integer write = writes.get(value);
         if (write != null && history.isFailed(write)) {
@@ -77,12 +77,9 @@ public final class DirtyReadCheck {
         .okOperationsInCompletionOrder("read")
         .forEach(read -> provenBy.putIfAbsent(history.nonNullArgument(read), read));
     strongReads.forEach(read ->
-        history
-            .resultList(read)
-            .orElse(List.of())
-            .forEach(element -> provenBy.putIfAbsent(element, read)));
+        history.resultElements(read).forEach(element -> provenBy.putIfAbsent(element, read)));
     for (int read : strongReads) {
-      Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
+      Set<Object> elementsRead = new HashSet<>(history.resultElements(read));
       List<Object> missing =
           provenBy.keySet().stream().filter(element -> !elementsRead.contains(element)).toList();
       if (!missing.isEmpty()) {

@@ -120,7 +120,7 @@ public final class MonotonicCheck {
   }
 
   private void checkRows(int read) {
-    List<?> rows = history.resultList(read).orElse(List.of());
+    List<?> rows = history.resultElements(read);
     for (int rowIndex = 1; rowIndex < rows.size(); rowIndex++) {
       Object previousRow = rows.get(rowIndex - 1);
       Object row = rows.get(rowIndex);
@@ -136,7 +136,7 @@ public final class MonotonicCheck {
     Set<BigDecimal> valuesRead =
         rows.stream().map(row -> numberField(read, row, VALUE_FIELD)).collect(Collectors.toSet());
     for (int add : history.operationsNamed("add").toArray()) {
-      boolean mustBeRead = history.isOk(add) && history.completedAt(add) < history.invokedAt(read);
+      boolean mustBeRead = history.isOk(add) && history.precedes(add, read);
       boolean mustBeAbsent = history.isFailed(add);
       if (!mustBeRead && !mustBeAbsent) {
         continue;

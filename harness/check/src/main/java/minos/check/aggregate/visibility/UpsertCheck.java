@@ -43,12 +43,11 @@ public final class UpsertCheck {
     for (int read : history.okOperationsInCompletionOrder("read")) {
       boolean mayExist =
           firstUpsertAt.isPresent() && firstUpsertAt.getAsInt() < history.completedAt(read);
-      List<?> ids = history.resultList(read).orElse(List.of());
+      List<?> ids = history.resultElements(read);
       if (expectedId == null && !ids.isEmpty()) {
         expectedId = ids.getFirst();
       }
-      boolean mustExist =
-          firstOkUpsert >= 0 && history.completedAt(firstOkUpsert) < history.invokedAt(read);
+      boolean mustExist = firstOkUpsert >= 0 && history.precedes(firstOkUpsert, read);
       boolean missesRecord = ids.isEmpty() && mustExist;
       boolean findsWrongRecord = ids.size() == 1 && (!mayExist || !ids.contains(expectedId));
       Reason readText = Reason.format("%s found the records %s", history.describe(read), ids);

@@ -87,10 +87,7 @@ final class UniqueValueHistoryChecker {
 
   private IsolationResult check() {
     List<FoundAnomaly> anomalies = new ArrayList<>(dependencies.anomalies());
-    boolean isCyclic =
-        !StronglyConnectedComponents.of(FilteredDependencyGraph.of(dependencies.graph(), isolation))
-            .cyclicComponents()
-            .isEmpty();
+    boolean isCyclic = FilteredDependencyGraph.of(dependencies.graph(), isolation).hasCycle();
     if (isCyclic) {
       anomalies.addAll(findCycleAnomalies());
     }

@@ -19,7 +19,6 @@ import minos.check.anomaly.graph.CycleSearch;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.anomaly.graph.InitialTopologicalOrder;
-import minos.check.anomaly.graph.StronglyConnectedComponents;
 import minos.check.anomaly.order.CommitOrderCheck;
 import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
@@ -97,7 +96,7 @@ final class VisibilityCheck {
       }
     }
     FilteredDependencyGraph view = buildGraph();
-    if (!StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
+    if (view.hasCycle()) {
       return Optional.empty();
     }
     int[] priorities =

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.check.anomaly.AnomalyType.Kind;
+import minos.check.anomaly.FoundAnomaly;
+import minos.check.anomaly.dependency.DependencyFinder.UnorderedWrites;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.TransactionKeyEffect;
@@ -32,10 +34,28 @@ final class ListDependencyFinder extends DependencyFinder {
    */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
-  private final ListReadCheck readCheck = new ListReadCheck(this);
+  private static final int NO_TRANSACTION = -1;
 
   ListDependencyFinder(Transactions transactions) {
     super(transactions);
+  }
+
+  /**
+   * A list that a committed transaction read.
+   *
+   * @param ownAppendCount the number of the transaction's earlier appends to this list
+   */
+  private record ListRead(int transaction, List<?> list, int ownAppendCount) {
+    boolean isPrefixOf(ListRead longer) {
+      return list.equals(longer.list.subList(0, list.size()));
+    }
+
+    /** The longest of the reads; if there is none, an empty read without a transaction. */
+    static ListRead longest(List<ListRead> reads) {
+      return reads.stream()
+          .reduce((a, b) -> b.list().size() > a.list().size() ? b : a)
+          .orElse(new ListRead(NO_TRANSACTION, List.of(), /* ownAppendCount= */ 0));
+    }
   }
 
   /** A committed transaction's read; the size excludes its own appends. */
@@ -91,8 +111,8 @@ final class ListDependencyFinder extends DependencyFinder {
 
   private void markWritersObserved(int keyId, ListRead longest) {
     for (Object element : longest.list()) {
-      int writer = readCheck.writer(keyId, element);
-      if (writer != ListReadCheck.NO_TRANSACTION && !transactions.get(writer).isAborted()) {
+      int writer = writer(keyId, element);
+      if (writer != NO_TRANSACTION && !transactions.get(writer).isAborted()) {
         observedWriters.add(writer);
       }
     }
@@ -106,7 +126,7 @@ final class ListDependencyFinder extends DependencyFinder {
         .filter(read -> !read.isPrefixOf(longest))
         .forEach(longestAndDivergentReads::add);
     for (ListRead read : longestAndDivergentReads) {
-      if (readCheck.reportIfImpossible(keyId, read)) {
+      if (reportIfImpossible(keyId, read)) {
         return;
       }
     }
@@ -120,7 +140,7 @@ final class ListDependencyFinder extends DependencyFinder {
       allCommitted &=
           longestAndDivergentReads.get(at).list().size() == committedReads.get(at).list().size();
     }
-    if (!readCheck.checkPrefixes(keyId, committedReads, Kind.INCOMPATIBLE_ORDER)) {
+    if (!checkPrefixes(keyId, committedReads, Kind.INCOMPATIBLE_ORDER)) {
       return;
     }
     Optional<AppendOrder> appendOrder =
@@ -128,10 +148,9 @@ final class ListDependencyFinder extends DependencyFinder {
             this, keyId, ListRead.longest(committedReads), committedAppenders, DependencyGraph.WW);
     if (!allCommitted && appendOrder.isPresent()) {
       // Second pass: all appends.
-      boolean hasAbortedRead = readCheck.reportAbortedRead(keyId, longestAndDivergentReads);
+      boolean hasAbortedRead = reportAbortedRead(keyId, longestAndDivergentReads);
       if (hasAbortedRead
-          || !readCheck.checkPrefixes(
-              keyId, longestAndDivergentReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
+          || !checkPrefixes(keyId, longestAndDivergentReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
       appendOrder = AppendOrder.derive(this, keyId, longest, keyAccesses.appenders, WW_IN_DOUBT);
@@ -142,12 +161,12 @@ final class ListDependencyFinder extends DependencyFinder {
   /** Returns a read without the elements whose transactions may have aborted. */
   private ListRead onlyCommitted(int keyId, ListRead read) {
     if (read.list().stream()
-        .allMatch(element -> transactions.isCommitted(readCheck.writer(keyId, element)))) {
+        .allMatch(element -> transactions.isCommitted(writer(keyId, element)))) {
       return read;
     }
     List<?> committed =
         read.list().stream()
-            .filter(element -> transactions.isCommitted(readCheck.writer(keyId, element)))
+            .filter(element -> transactions.isCommitted(writer(keyId, element)))
             .toList();
     return new ListRead(read.transaction(), committed, read.ownAppendCount());
   }
@@ -228,7 +247,7 @@ final class ListDependencyFinder extends DependencyFinder {
         int writer = writes[at].transaction();
         int expectedIndex = nextAppendByWriter.getOrDefault(writer, 0);
         if (writes[at].index() != expectedIndex) {
-          finder.readCheck.reportTornWrite(key, writer, longest);
+          finder.reportTornWrite(key, writer, longest);
           return Optional.empty();
         }
         unread.remove(writer);
@@ -261,5 +280,106 @@ final class ListDependencyFinder extends DependencyFinder {
     Write writeAt(int position) {
       return writes[position];
     }
+  }
+
+  /** The transaction that appended an element, or {@link #NO_TRANSACTION}. */
+  private int writer(int key, Object element) {
+    return transactions.findWrite(key, element).map(Write::transaction).orElse(NO_TRANSACTION);
+  }
+
+  /** Reports a duplicate or never-appended element; returns true if it found any. */
+  private boolean reportIfImpossible(int key, ListRead read) {
+    Set<Object> seenElements = new HashSet<>();
+    for (Object element : read.list()) {
+      if (writer(key, element) == NO_TRANSACTION) {
+        reportRead(Kind.GARBAGE_READ, key, read, "but nobody ever appended " + element);
+        return true;
+      }
+      if (!seenElements.add(element)) {
+        String why = "with %s more often than it was appended".formatted(element);
+        reportRead(Kind.DUPLICATE_ELEMENTS, key, read, why);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether all reads are prefixes of the longest read, and reports an anomaly if not. */
+  private boolean checkPrefixes(int key, List<ListRead> reads, Kind anomalyKind) {
+    ListRead longest = ListRead.longest(reads);
+    Optional<ListRead> divergent =
+        reads.stream().filter(read -> !read.isPrefixOf(longest)).findFirst();
+    if (divergent.isPresent()) {
+      Reason why =
+          Reason.format(
+              "and %s as %s: neither is a prefix of the other",
+              describe(longest.transaction()), longest.list());
+      reportRead(anomalyKind, key, divergent.get(), why, longest.transaction());
+    }
+    return divergent.isEmpty();
+  }
+
+  /** Reports the first read of an aborted append; returns whether there is one. */
+  private boolean reportAbortedRead(int key, List<ListRead> reads) {
+    for (ListRead read : reads) {
+      for (int at = 0; at < read.list().size(); at++) {
+        Object element = read.list().get(at);
+        int abortedWriter = writer(key, element);
+        if (transactions.get(abortedWriter).isAborted()) {
+          Reason why =
+              Reason.format(
+                  "with %s, which %s appended%s",
+                  element,
+                  describe(abortedWriter),
+                  transactions.lateWriteHint(abortedWriter, read.transaction()));
+          reportRead(Kind.G1A, key, read, why, abortedWriter);
+          reportDirtyUpdate(
+              key, read.list().subList(at + 1, read.list().size()), element, abortedWriter);
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Reports a committed append that follows an aborted one. */
+  private void reportDirtyUpdate(
+      int key, List<?> laterElements, Object abortedElement, int abortedWriter) {
+    for (Object laterElement : laterElements) {
+      int writer = writer(key, laterElement);
+      if (transactions.isCommitted(writer)) {
+        Reason description =
+            Reason.format(
+                "%s appended %s to %s after %s, which %s had appended",
+                describe(writer),
+                laterElement,
+                keyName(key),
+                abortedElement,
+                describe(abortedWriter));
+        anomalies.add(FoundAnomaly.of(Kind.DIRTY_UPDATE, description, writer, abortedWriter));
+        return;
+      }
+    }
+  }
+
+  private void reportRead(
+      Kind kind, int key, ListRead read, Object why, Integer... otherTransactions) {
+    report(kind, read.transaction(), key, read.list(), why, otherTransactions);
+  }
+
+  /** Reports a read that skips or reorders some of one transaction's appends. */
+  private void reportTornWrite(int key, int writer, ListRead read) {
+    anomalies.add(
+        FoundAnomaly.of(
+            transactions.isCommitted(writer) ? Kind.TORN_WRITE : Kind.TORN_WRITE_IN_DOUBT,
+            Reason.format(
+                "%s appended %s to %s, but %s read %s",
+                describe(writer),
+                transactions.effect(writer, key).writtenValues(),
+                keyName(key),
+                describe(read.transaction()),
+                read.list()),
+            read.transaction(),
+            writer));
   }
 }

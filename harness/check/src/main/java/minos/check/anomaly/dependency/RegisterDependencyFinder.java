@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import minos.check.anomaly.AnomalyType.Kind;
 import minos.check.anomaly.Isolation.Order;
+import minos.check.anomaly.dependency.DependencyFinder.UnorderedWrites;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.transaction.MicroOp;
 import minos.check.anomaly.transaction.RecordedTransaction;

@@ -30,28 +30,16 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
 
   /** Selects the edges whose cycles violate an isolation level. */
   public static FilteredDependencyGraph of(DependencyGraph graph, Isolation isolation) {
-    int orderKinds = kindsOfOrder(isolation.order());
-    return switch (isolation.level()) {
-      case READ_UNCOMMITTED ->
-          new FilteredDependencyGraph(
-              graph, DependencyGraph.WW | orderKinds, /* hasSnapshots= */ false);
-      case READ_COMMITTED, READ_ATOMIC, CAUSAL ->
-          new FilteredDependencyGraph(
-              graph,
-              DependencyGraph.WW | DependencyGraph.WR | orderKinds,
-              /* hasSnapshots= */ false);
-      case PREFIX ->
-          new FilteredDependencyGraph(
-              graph,
-              DependencyGraph.DATA | orderKinds | WRITE_CONFLICTS_ALLOWED,
-              /* hasSnapshots= */ true);
-      case SNAPSHOT_ISOLATION ->
-          new FilteredDependencyGraph(
-              graph, DependencyGraph.DATA | orderKinds, /* hasSnapshots= */ true);
-      case CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
-          new FilteredDependencyGraph(
-              graph, DependencyGraph.DATA | orderKinds, /* hasSnapshots= */ false);
-    };
+    int dataKinds =
+        switch (isolation.level()) {
+          case READ_UNCOMMITTED -> DependencyGraph.WW;
+          case READ_COMMITTED, READ_ATOMIC, CAUSAL -> DependencyGraph.WW | DependencyGraph.WR;
+          case PREFIX -> DependencyGraph.DATA | WRITE_CONFLICTS_ALLOWED;
+          case SNAPSHOT_ISOLATION, CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
+              DependencyGraph.DATA;
+        };
+    return new FilteredDependencyGraph(
+        graph, dataKinds | kindsOfOrder(isolation.order()), isolation.level().hasSnapshots());
   }
 
   public static int kindsOfOrder(Isolation.Order order) {
@@ -74,6 +62,10 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   /** Whether two transactions that write one key may run at the same time. */
   public boolean allowsWriteConflicts() {
     return (kinds & WRITE_CONFLICTS_ALLOWED) != 0;
+  }
+
+  public boolean hasCycle() {
+    return !StronglyConnectedComponents.of(this).cyclicComponents().isEmpty();
   }
 
   int stateCount() {

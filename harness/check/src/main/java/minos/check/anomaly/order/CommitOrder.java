@@ -9,10 +9,9 @@ import java.util.function.BooleanSupplier;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.Isolation.Level;
 import minos.check.anomaly.dependency.DependencyFinder;
-import minos.check.anomaly.dependency.UnorderedWrites;
+import minos.check.anomaly.dependency.DependencyFinder.UnorderedWrites;
 import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.anomaly.graph.InitialTopologicalOrder;
-import minos.check.anomaly.graph.StronglyConnectedComponents;
 import minos.check.anomaly.transaction.RecordedTransaction;
 import minos.check.anomaly.transaction.Transactions;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +119,7 @@ public record CommitOrder(
     // One of these may equal the required model; leave that to the caller's full search.
     strongerViews.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
     for (FilteredDependencyGraph view : strongerViews) {
-      if (StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
+      if (!view.hasCycle()) {
         List<UnorderedWrites> writesByKey =
             relevantWrites(
                 view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);

@@ -6,6 +6,7 @@ import java.util.function.IntConsumer;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.anomaly.graph.InitialTopologicalOrder;
+import minos.check.anomaly.order.OrderSearch.DependencyReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package minos.check.anomaly.transaction;
 
-import java.util.Map;
+import minos.model.MultiRegister;
 import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record InitialValues(@Nullable Object initial, NilReads nilReads) {
   @Nullable Object forKey(Object key) {
-    return initial instanceof Map<?, ?> byName ? byName.get(String.valueOf(key)) : initial;
+    return MultiRegister.atFirst(initial, String.valueOf(key));
   }
 }
