@@ -5,11 +5,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
+import minos.cli.InstalledExtensions;
 import minos.local.ShellText;
+import minos.run.Workload;
+import minos.run.WorkloadSettings;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -270,5 +277,128 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   private static String formatMillis(String option, double millis) throws BadArguments {
     BadArguments.unless(millis >= 1 && Double.isFinite(millis), option + ": must be at least 1 ms");
     return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");
+  }
+
+  /** The options of Maelstrom that only some workloads use. */
+  private static final class MaelstromWorkloadOptions {
+    @Option(
+        names = "--availability",
+        paramLabel = "SHARE",
+        description =
+            "Share of requests that must succeed: total, or a number from 0 to 1 (default: any).")
+    private @Nullable String availability;
+
+    @Option(
+        names = "--consistency-models",
+        paramLabel = "MODEL",
+        description =
+            "Consistency model of transactions, such as read-committed (default:"
+                + " strict-serializable).")
+    private @Nullable String consistency;
+
+    @Option(
+        names = "--max-txn-length",
+        paramLabel = "N",
+        description = "Greatest number of operations in a transaction (default: 4).")
+    private @Nullable String transactionLength;
+
+    @Option(
+        names = "--max-writes-per-key",
+        paramLabel = "N",
+        description = "Number of writes to a key before a new one replaces it (default: 16).")
+    private @Nullable String writesPerKey;
+
+    @Option(
+        names = "--topology",
+        paramLabel = "NAME",
+        description =
+            "Neighbors suggested to each node: grid, line, tree, tree2, tree3, tree4 or total"
+                + " (default: grid).")
+    private @Nullable String topology;
+
+    /**
+     * Translates these options to a value for Minos's {@code --set}; empty if no option was given.
+     *
+     * @param notes receives a line for each option that the workload does not use
+     */
+    String settings(String workload, List<String> notes) throws BadArguments {
+      BadArguments.unless(
+          consistency == null || !consistency.contains(","),
+          "--consistency-models %s: choose one, since the strongest includes the others"
+              .formatted(consistency));
+      Map<String, String> settings = new TreeMap<>();
+      putIfSet(settings, "consistency", consistency);
+      putIfSet(settings, "max-txn-length", transactionLength);
+      putIfSet(settings, "max-writes-per-key", writesPerKey);
+      putIfSet(settings, "topology", topology);
+      for (Workload each : InstalledExtensions.fromClassPath().workloads()) {
+        if (each.name().equals(workload)) {
+          settings.keySet().stream()
+              .filter(name -> !each.settings().containsKey(name))
+              .map(MaelstromWorkloadOptions::optionName)
+              .forEach(name -> notes.add("--" + name + " has no effect on workload " + workload));
+          settings.keySet().retainAll(each.settings().keySet());
+        }
+      }
+      putIfSet(settings, WorkloadSettings.AVAILABILITY, availability); // applies to every workload
+      return settings.entrySet().stream()
+          .map(each -> each.getKey() + "=" + each.getValue())
+          .collect(Collectors.joining(","));
+    }
+
+    private static String optionName(String setting) {
+      return setting.equals("consistency") ? "consistency-models" : setting;
+    }
+
+    private static void putIfSet(
+        Map<String, String> settings, String name, @Nullable String value) {
+      if (value != null) {
+        settings.put(name, value);
+      }
+    }
+  }
+
+  /**
+   * Options of Maelstrom that Minos ignores, or uses only in part. They are accepted, with a note.
+   */
+  private static final class IgnoredMaelstromOptions {
+    @Option(
+        names = "--nodes",
+        paramLabel = "NAME,...",
+        split = ",",
+        hidden = true,
+        description = "Names of nodes; only their number counts.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--log-stderr", hidden = true, description = "Always in the run's folder.")
+    private boolean logStderr;
+
+    @Option(
+        names = {"--log-net-send", "--log-net-recv"},
+        hidden = true,
+        description = "Always in the run's folder.")
+    private boolean logMessages;
+
+    /** The number of nodes, if they are listed by name. */
+    OptionalInt nodeCount() {
+      return names.isEmpty() ? OptionalInt.empty() : OptionalInt.of(names.size());
+    }
+
+    /** One line for each given option, saying what to use instead. */
+    List<String> notes() {
+      List<String> notes = new ArrayList<>();
+      if (!names.isEmpty()) {
+        notes.add("--nodes: only the number of names counts; the nodes are n0, n1, ...");
+      }
+      if (logStderr) {
+        notes.add("--log-stderr is not needed: see nodes/n0/stderr in the run's folder");
+      }
+      if (logMessages) {
+        notes.add(
+            "--log-net-send and --log-net-recv are not needed: minos trace latest shows all"
+                + " messages");
+      }
+      return notes;
+    }
   }
 }
