@@ -82,7 +82,7 @@ class NoPassBesideViolationTest {
     Files.writeString(folder.resolve("bugs"), bugs);
     List<String> words =
         new ArrayList<>(
-            List.of("run", "--workload=read-write", "--faults=none", "--nodes=1", "--time=1s"));
+            List.of("run", "--workload=read-write", "--faults=none", "--nodes=1", "--time=2s"));
     words.add("--program=" + folder.resolve(description));
     words.add("--results=" + folder.resolve("results"));
     words.addAll(List.of(arguments));
