@@ -80,7 +80,13 @@ class LinearizabilityTestTest {
     Files.writeString(
         Path.of(SCENARIO),
         new Scenario(
-                List.of(), test.with(test.faults().withScript(script)), 9, 10, Optional.empty())
+                List.of(),
+                test.with(test.faults().withScript(script)),
+                9,
+                10,
+                Optional.empty(),
+                0,
+                List.of())
             .toJson());
 
     run("fixed", 1);

@@ -120,7 +120,7 @@ class ShrinkTest {
             ObjectWorkloads.REGISTER,
             SYSTEM,
             BugDetector.HISTORY,
-            Optional.of(new WantedBug(wanted, Optional.empty())),
+            Optional.of(WantedBug.exactly(wanted)),
             new TreeMap<>(),
             () -> false);
 

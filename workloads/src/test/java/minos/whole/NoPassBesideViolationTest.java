@@ -78,14 +78,35 @@ class NoPassBesideViolationTest {
     assertTrue(run(1, "stale").contains(STALE_READS + " is quarantined until 2999-01-01"));
   }
 
+  @Test
+  @Tag("nightly")
+  void is_like_shrink_and_replay_which_confirm_the_fix_of_one_bug_beside_an_accepted_one()
+      throws IOException {
+    acceptStaleReads();
+    Files.writeString(folder.resolve(description), STORE + "quarantine: [" + quarantine + "]");
+    String failed = run(1, "stale drop").replaceAll("(?s).*folder +(\\S+).*", "$1");
+
+    assertTrue(minos(1, "stale drop", List.of("replay", failed)).endsWith("it failed again\n"));
+    assertTrue(minos(0, "stale", List.of("replay", failed)).contains("confirms no fix"));
+    String shrunk = minos(1, "stale drop", List.of("shrink", failed, "--budget=40s"));
+    List<String> replay = List.of("replay", shrunk.strip().replaceAll("(?s).* ", ""));
+    assertTrue(minos(1, "stale drop", replay).contains("the failure is still there"));
+    assertTrue(minos(0, "stale", replay).endsWith("fixed\n"));
+  }
+
   private String run(int exitCode, String bugs, String... arguments) throws IOException {
-    Files.writeString(folder.resolve("bugs"), bugs);
     List<String> words =
         new ArrayList<>(
             List.of("run", "--workload=read-write", "--faults=none", "--nodes=1", "--time=2s"));
     words.add("--program=" + folder.resolve(description));
-    words.add("--results=" + folder.resolve("results"));
     words.addAll(List.of(arguments));
+    return minos(exitCode, bugs, words);
+  }
+
+  private String minos(int exitCode, String bugs, List<String> command) throws IOException {
+    Files.writeString(folder.resolve("bugs"), bugs);
+    List<String> words = new ArrayList<>(command);
+    words.add("--results=" + folder.resolve("results"));
     EmbeddedCommandLine.Result result = EmbeddedCommandLine.execute(words);
     assertEquals(exitCode, result.exitCode(), result.text());
     return result.text();

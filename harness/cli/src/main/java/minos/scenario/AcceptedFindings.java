@@ -2,6 +2,7 @@ package minos.scenario;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import minos.cluster.SystemUnderTest;
@@ -17,7 +18,6 @@ import minos.time.WallClock;
  * nights.
  */
 public record AcceptedFindings(String store, List<Quarantine> entries) {
-  public static final AcceptedFindings NONE = new AcceptedFindings("", List.of());
 
   /** Leaves out the entries that have expired. */
   public static AcceptedFindings of(SystemUnderTest system) {
@@ -31,23 +31,33 @@ public record AcceptedFindings(String store, List<Quarantine> entries) {
   }
 
   public Optional<Quarantine> entryFor(Finding finding, String workload) {
-    return entryFor(Symptom.of(finding, store, workload));
+    return entryFor(finding.identity(workload).fingerprint());
   }
 
   /** The entry for the first finding of a run, if the run has findings and all are accepted. */
   public Optional<Quarantine> entryFor(CaseRunResult run) {
     List<Optional<Quarantine>> found =
-        run.occurrences().stream().map(it -> entryFor(it.symptom())).toList();
+        run.occurrences().stream().map(it -> entryFor(it.symptom().fingerprint())).toList();
     return found.isEmpty() || found.contains(Optional.empty())
         ? Optional.empty()
         : found.getFirst();
   }
 
-  private Optional<Quarantine> entryFor(Symptom symptom) {
-    return entries.stream()
-        .filter(it ->
-            it.covers(store, symptom.fingerprint())
-                || it.covers(store, symptom.fingerprintWithStore()))
-        .findFirst();
+  public Optional<Quarantine> entryFor(String fingerprint) {
+    return entries.stream().filter(it -> covers(it, fingerprint)).findFirst();
+  }
+
+  /** Without the entries of these findings: they are the bug that the user is working on. */
+  public AcceptedFindings without(Collection<String> fingerprints) {
+    return new AcceptedFindings(
+        store,
+        entries.stream()
+            .filter(entry -> fingerprints.stream().noneMatch(it -> covers(entry, it)))
+            .toList());
+  }
+
+  private boolean covers(Quarantine entry, String fingerprint) {
+    return entry.covers(store, fingerprint)
+        || entry.covers(store, Symptom.withStore(fingerprint, store));
   }
 }

@@ -3,6 +3,7 @@ package minos.scenario;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -106,9 +107,11 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
     return new Smallest(
         smallest,
         Optional.of(record(smallest, reproducer.detector())),
-        Optional.of(testOf(repeated, reproducer.detector())),
+        Optional.of(testOf(repeated, reproducer.detector()).with(RunOptions.FAIL_FAST, true)),
         failed,
         MEASURED_SEEDS,
+        /* rounds= */ 0,
+        /* causes= */ List.of(),
         otherRuns);
   }
 

@@ -1,9 +1,12 @@
 package minos.scenario;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -15,6 +18,8 @@ import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.Scenario;
+import minos.results.VerdictJson;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
 import minos.run.series.TestRunner;
@@ -53,6 +58,7 @@ public record RunShrinker(
    * @param scenario the whole recorded run if no smaller run has failed
    * @param run the smallest run that has failed, if any
    * @param otherRuns a run for each other finding that appeared, by its title
+   * @param causes the identities under which the bug has shown
    * @param isComplete whether all smaller candidates were tried
    * @param hasMinimalFaultGroups see {@link Shrinker#hasMinimalFaultGroups}
    */
@@ -61,12 +67,13 @@ public record RunShrinker(
       RunSchedule schedule,
       Optional<FinishedRun> run,
       Map<String, FinishedRun> otherRuns,
+      List<Signature> causes,
       long runCount,
       boolean isComplete,
       boolean hasMinimalFaultGroups) {}
 
   /**
-   * Shrinks the first finding of the run.
+   * Shrinks the first finding of the run that is not accepted; the first of all if there is none.
    *
    * @param results receives the shrunk run
    * @return empty if the run has no finding, or if a simulated run does not fail again
@@ -76,10 +83,10 @@ public record RunShrinker(
       Optional<ShrinkSearch> search =
           recorded.info().test().isSimulated()
               ? ExactSearch.of(this, folder)
-              : timedSearch(any -> true, /* identity= */ Optional.empty(), folder);
+              : searchBesideAccepted(folder);
       return search.isEmpty()
           ? Optional.empty()
-          : Optional.of(shrink(search.get(), folder, results));
+          : Optional.of(shrink(search.get(), Finding::fingerprint, folder, results));
     }
   }
 
@@ -90,37 +97,69 @@ public record RunShrinker(
   public Result shrink(Symptom symptom, Predicate<Finding> isRecorded, Path results)
       throws FileAccessException, ClusterFailed {
     try (TemporaryResultsFolder folder = TemporaryResultsFolder.create()) {
-      Optional<ShrinkSearch> search =
+      Optional<Finding> finding =
           runner.isOver()
               ? Optional.empty()
-              : timedSearch(isRecorded, Optional.of(symptom.signature()), folder);
-      if (search.isPresent()) {
-        return shrink(search.get(), folder, results);
+              : TimedSearch.recheckFindings(recorded, workload, runner).stream()
+                  .filter(isRecorded)
+                  .findFirst();
+      if (finding.isPresent()) {
+        // A suite tracks each cause as a finding of its own.
+        WantedBug bug =
+            new WantedBug(
+                finding.get(),
+                other -> !other.identity(workload.name()).equals(symptom.signature()));
+        return shrink(
+            new TimedSearch(this, bug, TimedSearch.Purpose.SUITE, folder),
+            it -> it.symptomClass().fingerprint(),
+            folder,
+            results);
       }
       return new Result(
           wholeRun(symptom.kind() == Finding.Kind.CRASH, /* passedRuns= */ 0),
           TimedSearch.schedule(recorded, system),
           /* run= */ Optional.empty(),
           /* otherRuns= */ Map.of(),
+          /* causes= */ List.of(),
           /* runCount= */ 0,
           /* isComplete= */ false,
           /* hasMinimalFaultGroups= */ false);
     }
   }
 
-  private Optional<ShrinkSearch> timedSearch(
-      Predicate<Finding> isWanted, Optional<Signature> identity, TemporaryResultsFolder folder)
+  private Optional<ShrinkSearch> searchBesideAccepted(TemporaryResultsFolder folder)
       throws FileAccessException {
+    AcceptedFindings accepted = AcceptedFindings.of(system);
+    Map<String, String> symptoms = VerdictJson.readIdentities(recorded.folder(), workload.name());
+    Optional<String> wanted =
+        symptoms.keySet().stream()
+            .min(Comparator.comparing(it -> accepted.entryFor(it).isPresent()));
     Optional<Finding> finding =
         TimedSearch.recheckFindings(recorded, workload, runner).stream()
-            .filter(isWanted)
-            .findFirst();
-    return finding.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new TimedSearch(this, new WantedBug(finding.get(), identity), folder));
+            .min(
+                Comparator.comparing(
+                    it -> !wanted.map(symptoms::get).equals(Optional.of(it.fingerprint()))));
+    if (finding.isEmpty()) {
+      return Optional.empty();
+    }
+    AcceptedFindings others = accepted.without(wanted.stream().toList());
+    WantedBug bug =
+        new WantedBug(finding.get(), other -> others.entryFor(other, workload.name()).isPresent());
+    boolean hasAccepted =
+        symptoms.keySet().stream().anyMatch(it -> others.entryFor(it).isPresent());
+    return Optional.of(
+        new TimedSearch(
+            this,
+            bug,
+            hasAccepted ? TimedSearch.Purpose.BESIDE_ACCEPTED : TimedSearch.Purpose.ONLY_BUG,
+            folder));
   }
 
-  private Result shrink(ShrinkSearch search, TemporaryResultsFolder folder, Path results)
+  private Result shrink(
+      ShrinkSearch search,
+      Function<Finding, String> fingerprint,
+      TemporaryResultsFolder folder,
+      Path results)
       throws FileAccessException, ClusterFailed {
     Shrinker shrinker = search.begin();
     RunSchedule reduced = shrinker.run();
@@ -144,10 +183,17 @@ public record RunShrinker(
               folder.moveToResults(smallest.run().get(), shrinkNote(search, smallest), results));
       scenario =
           Scenario.of(
-              smallest.repeated().orElseThrow(),
-              smallest.failedRepeats(),
-              smallest.repeats(),
-              search.bug().flatMap(WantedBug::fingerprint));
+                  smallest.repeated().orElseThrow(),
+                  smallest.failedRepeats(),
+                  smallest.repeats(),
+                  search
+                      .bug()
+                      .map(WantedBug::finding)
+                      .filter(Finding::hasSpecificSignature)
+                      .map(fingerprint))
+              .withMeasurements(
+                  smallest.rounds(),
+                  smallest.causes().stream().map(Signature::fingerprint).sorted().toList());
     } else {
       boolean isCrash =
           search.bug().filter(it -> it.finding().kind() == Finding.Kind.CRASH).isPresent();
@@ -158,6 +204,7 @@ public record RunShrinker(
         smallest.schedule(),
         run,
         otherRuns,
+        smallest.causes(),
         shrinker.trialCount(),
         isComplete,
         // If the scenario does not fail again, the runs with fewer faults may have passed by luck.
@@ -186,15 +233,13 @@ public record RunShrinker(
         TimedSearch.schedule(recorded, system)
             .script(/* repeats= */ false)
             .map(FaultScript::withoutConflicts)
-            .map(it ->
-                new FaultScript(
-                    it.source(),
-                    it.entries().stream().map(FaultScript.Entry::withDamageAnywhere).toList()));
+            .map(FaultScript::withDamageAnywhere);
     Test scripted =
         test.with(test.faults().withScript(faults))
             // A dense run may have gone on beyond its time.
             .withTime(faults.map(it -> it.runTime(test.time())).orElse(test.time()))
-            .withNodeChecks(isCrash);
+            .withNodeChecks(isCrash)
+            .with(RunOptions.FAIL_FAST, true);
     return Scenario.of(
         scripted, /* failedRuns= */ 0, /* runs= */ passedRuns, /* finding= */ Optional.empty());
   }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import minos.check.Counterexample;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Mishap;
@@ -16,6 +19,7 @@ import minos.execution.TemporaryResultsFolder;
 import minos.history.Operation;
 import minos.outcome.Finding;
 import minos.outcome.RunCheck;
+import minos.outcome.stack.Signature;
 import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
@@ -44,6 +48,10 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * @param templateTest the recorded test, which supplies all settings that a schedule lacks
    * @param otherFindingRuns collects the first run for each unrelated finding, keyed by title
    * @param otherFindingCount counts all runs that such a finding has ended
+   * @param seenCauses collects the identities under which the bug has shown
+   * @param rounds counts the rounds of all runs, also of those that were cut off
+   * @param isBesideAccepted whether an accepted finding has shown. It could come first in every
+   *     run, so runs no longer end at their first violation
    */
   record Context(
       Test templateTest,
@@ -51,8 +59,12 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       SystemUnderTest system,
       TemporaryResultsFolder tempFolder,
       WantedBug bug,
+      Predicate<Finding> isAccepted,
       Map<String, FinishedRun> otherFindingRuns,
-      AtomicInteger otherFindingCount) {
+      AtomicInteger otherFindingCount,
+      Set<Signature> seenCauses,
+      AtomicInteger rounds,
+      AtomicBoolean isBesideAccepted) {
     /**
      * Builds the test for a schedule. If the finding is a crash, enables {@code --check-nodes},
      * without which a crash is no violation.
@@ -69,7 +81,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     this.schedule = schedule;
     RunRequest request =
         RunRequest.of(
-            context.buildTest(schedule).with(RunOptions.FAIL_FAST, true),
+            context
+                .buildTest(schedule)
+                .with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get()),
             context.workload(),
             context.system(),
             context.tempFolder().folder());
@@ -84,25 +98,19 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
       return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isAborted());
     }
+    context.rounds().addAndGet(finished.rounds());
     List<Finding> findings = finished.outcome().distinctFindings();
-    Optional<Finding> matchingFinding = findings.stream().filter(this::matchesTarget).findFirst();
+    Optional<Finding> matchingFinding =
+        findings.stream().filter(context.bug()::isShownBy).findFirst();
     if (matchingFinding.isEmpty()) {
-      boolean hasNewOtherFinding =
-          !findings.isEmpty()
-              && !execution.isAborted()
-              && !context.otherFindingRuns().containsKey(findings.getFirst().title());
-      if (!findings.isEmpty() && !execution.isAborted()) {
-        context.otherFindingCount().incrementAndGet();
-      }
-      if (hasNewOtherFinding) {
-        context.otherFindingRuns().put(findings.getFirst().title(), finished);
-      } else {
+      if (findings.isEmpty() || execution.isAborted() || !keepsOtherFinding(finished, findings)) {
         TemporaryResultsFolder.delete(finished.folder());
       }
       return execution.isAborted()
           ? new Ending.Aborted<>("", /* wasCancelled= */ true)
           : new Ending.Passed<>();
     }
+    context.seenCauses().add(matchingFinding.get().identity(context.workload().name()));
     RunSchedule executed = schedule.executedPrefix(finished.history());
     List<Long> wrongBallastNanos =
         finished.coverage().background().ballast().contradiction().stream()
@@ -118,6 +126,17 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
             Optional.of(withExecutedSchedule(executed, finished))));
   }
 
+  /** Notes a run that has only findings of other bugs, and returns whether its files are kept. */
+  private boolean keepsOtherFinding(FinishedRun run, List<Finding> findings) {
+    boolean areAccepted = findings.stream().allMatch(context.isAccepted());
+    if (!areAccepted || run.info().test().get(RunOptions.FAIL_FAST)) {
+      context.otherFindingCount().incrementAndGet();
+    }
+    context.isBesideAccepted().compareAndSet(false, areAccepted);
+    return !areAccepted
+        && context.otherFindingRuns().putIfAbsent(findings.getFirst().title(), run) == null;
+  }
+
   /** Trims the run's test to the executed operations and faults, so that a replay does the same. */
   private FinishedRun withExecutedSchedule(RunSchedule executed, FinishedRun finished) {
     return new FinishedRun(
@@ -128,13 +147,6 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         finished.faults(),
         finished.coverage(),
         finished.checkNanos());
-  }
-
-  private boolean matchesTarget(Finding finding) {
-    boolean hasFixedOperations = schedule.generatedLoadDuration().isEmpty();
-    return context
-        .bug()
-        .isShownBy(finding, context.workload().name(), /* mayLackReads= */ hasFixedOperations);
   }
 
   /** The operations of the history that show a finding; none for a finding outside the history. */

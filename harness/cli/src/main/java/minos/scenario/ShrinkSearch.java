@@ -1,8 +1,10 @@
 package minos.scenario;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
+import minos.outcome.stack.Signature;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.run.Test;
@@ -17,6 +19,8 @@ interface ShrinkSearch {
    *
    * @param run the run of the smallest schedule; empty if no smaller run has failed
    * @param repeated the test for the scenario, which was repeated to measure how often it fails
+   * @param rounds the rounds of faults in those repeats; 0 if they were not counted
+   * @param causes the identities under which the bug has shown; none if runs found no causes
    * @param otherRuns a run for each other finding that appeared, by its title
    */
   record Smallest(
@@ -25,6 +29,8 @@ interface ShrinkSearch {
       Optional<Test> repeated,
       int failedRepeats,
       int repeats,
+      int rounds,
+      List<Signature> causes,
       Map<String, FinishedRun> otherRuns) {}
 
   RunSchedule original();

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import minos.check.Checker;
 import minos.check.Limits;
@@ -20,6 +22,7 @@ import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.VerdictJson;
 import minos.run.RunChecker;
+import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
@@ -36,16 +39,28 @@ import minos.shrink.WantedBug;
 public final class TimedSearch implements ShrinkSearch {
   private final RunShrinker job;
   private final WantedBug bug;
+  private final boolean isForSuite;
   private final FailedRun<Optional<FinishedRun>> original;
   private final ShrinkCandidateRun.Context context;
   private final RealTrials<Optional<FinishedRun>> trials;
 
-  TimedSearch(RunShrinker job, WantedBug bug, TemporaryResultsFolder folder)
+  /** Only the first may keep the recorded operations. */
+  enum Purpose {
+    /** The run shows no bug but the wanted one, as far as is known. */
+    ONLY_BUG,
+    /** The run has accepted findings, too, so its first contradiction may be one of theirs. */
+    BESIDE_ACCEPTED,
+    /** The scenario must still fail after many commits. */
+    SUITE
+  }
+
+  TimedSearch(RunShrinker job, WantedBug bug, Purpose purpose, TemporaryResultsFolder folder)
       throws FileAccessException {
     RecordedRun recorded = job.recorded();
     Test test = recorded.testWithoutUnusedBallast();
     this.job = job;
     this.bug = bug;
+    this.isForSuite = purpose == Purpose.SUITE;
     this.original =
         new FailedRun<>(
             schedule(recorded, job.system()),
@@ -62,11 +77,15 @@ public final class TimedSearch implements ShrinkSearch {
             job.system(),
             folder,
             bug,
+            /* isAccepted= */ isForSuite ? any -> false : bug.belongsElsewhere(),
             /* otherFindingRuns= */ new ConcurrentSkipListMap<>(),
-            new AtomicInteger());
+            new AtomicInteger(),
+            ConcurrentHashMap.newKeySet(),
+            new AtomicInteger(),
+            new AtomicBoolean(purpose == Purpose.BESIDE_ACCEPTED));
     this.trials =
         new RealTrials<>(
-            isForSuite() ? original.asScenario() : original,
+            purpose == Purpose.ONLY_BUG ? original : original.asScenario(),
             // If the run chose the node of each operation, a replay would miss the leader whenever
             // another node is elected.
             /* keepsOperations= */ !job.system().clientsSwitchNodes(),
@@ -74,10 +93,6 @@ public final class TimedSearch implements ShrinkSearch {
             job.runner(),
             schedule -> new ShrinkCandidateRun(context, schedule),
             job.listener());
-  }
-
-  private boolean isForSuite() {
-    return bug.identity().isPresent();
   }
 
   /**
@@ -113,12 +128,19 @@ public final class TimedSearch implements ShrinkSearch {
    * the leader hit the current leader, not the recorded node.
    */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
-    return RecordedSchedules.extract(
-            recorded.info().testWithActualTime(),
-            recorded.history(),
-            recorded.faults(),
-            /* retriesFinalReads= */ true)
-        .retargetLeader(system);
+    RunSchedule schedule =
+        RecordedSchedules.extract(
+                recorded.info().testWithActualTime(),
+                recorded.history(),
+                recorded.faults(),
+                /* retriesFinalReads= */ true)
+            .retargetLeader(system);
+    // Recorded operations keep their times, so only a generated load can wait for events.
+    boolean canWait =
+        system.clientsSwitchNodes()
+            && schedule.nodeCount() > 1
+            && !recorded.info().test().isSimulated();
+    return canWait ? schedule.awaitingEventsOf(recorded.history()) : schedule;
   }
 
   @Override
@@ -142,23 +164,31 @@ public final class TimedSearch implements ShrinkSearch {
             /* reportsLeader= */ false, // schedule() has already aimed faults at the leader
             /* isNodeCountFixed= */ system.definedNodes().isPresent() || system.roles().areNamed(),
             RunShrinker.Listener.NONE); // The trials report each run.
-    return isForSuite() ? shrinker.neverReplacingKillsWithPauses() : shrinker;
+    return isForSuite ? shrinker.neverReplacingKillsWithPauses() : shrinker;
   }
 
   /** The trials have kept the smallest run that failed. */
   @Override
   public Smallest finish(RunSchedule reduced) {
     context.otherFindingCount().set(0);
+    context.rounds().set(0);
     RealTrials.Result<Optional<FinishedRun>> result = trials.measureResult();
-    // One bug may show with several causes. As in the replays of a suite, a run with another one
-    // has neither failed nor passed. The suite finds other bugs by itself.
+    // As in a replay, a run that another finding has ended has neither failed nor passed. A suite
+    // finds other bugs by itself.
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
-        result.smallest().recording().map(it -> it.info().test()),
+        result
+            .smallest()
+            .recording()
+            .map(it ->
+                it.info().test().with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get()))
+            .map(test -> result.sufficientLoad().map(test::withTime).orElse(test)),
         result.failedRepeats(),
-        result.repeats() - (isForSuite() ? context.otherFindingCount().get() : 0),
-        isForSuite() ? Map.of() : context.otherFindingRuns());
+        result.repeats() - context.otherFindingCount().get(),
+        context.rounds().get(),
+        List.copyOf(context.seenCauses()),
+        isForSuite ? Map.of() : context.otherFindingRuns());
   }
 
   @Override

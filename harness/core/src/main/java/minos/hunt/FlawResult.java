@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import minos.run.Test;
+import minos.run.series.ConfidenceInterval;
 
 /**
  * How often and how fast a hunt caught one flaw (a planted bug). A trial is one simulated run.

@@ -183,6 +183,11 @@ public record Finding(
     return comparesSignatures ? signature.equals(other.signature) : check == other.check;
   }
 
+  /** Whether the answers to clients contradict each other, in the history or beside it. */
+  public boolean isSeenByClients() {
+    return check == RunCheck.HISTORY || check == RunCheck.BALLAST || check == RunCheck.REPLICAS;
+  }
+
   /** Whether the signature points to a cause, and does not just name the symptom. */
   public boolean hasSpecificSignature() {
     if (kind() == Kind.HANG) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
@@ -29,6 +30,7 @@ final class FaultScriptJson {
   private static final String VALUE_KEY = "value";
   private static final String TRIGGER_KEY = "after";
   private static final String LEADER_KEY = "leader";
+  private static final String UNTIL_KEY = "until";
   private static final String WAIT_KEY = "waitedNanos";
 
   /** The main keys of a fault, whose misspellings are rejected. */
@@ -66,6 +68,9 @@ final class FaultScriptJson {
       entry.endNanos().ifPresent(end -> node.put(END_KEY, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
       entry.leader().ifPresent(leader -> node.put(LEADER_KEY, leader));
+      FaultScript.Entry.AWAITABLE.stream()
+          .filter(entry.until()::contains)
+          .forEach(event -> node.withArray(UNTIL_KEY).add(event.label()));
       if (entry.fault() instanceof Fault.Resolved resolved) {
         node.set(VALUE_KEY, JsonTrees.toTree(resolved.value().storedForm()));
       }
@@ -143,11 +148,17 @@ final class FaultScriptJson {
       boolean hasTrigger = readTrigger(fault).isPresent();
       return hasTrigger ? Optional.empty() : Optional.of(key + " ('after' names no event)");
     }
+    if (key.equals(UNTIL_KEY) && (!value.isArray() || readUntil(fault).size() != value.size())) {
+      return Optional.of(UNTIL_KEY + " (not a list of leader and write)");
+    }
     return isFaultKey(key) ? Optional.empty() : Optional.of(key);
   }
 
   static boolean isFaultKey(String key) {
-    return SCRIPT_KEYS.contains(key) || RESULT_KEYS.contains(key) || key.equals(TRIGGER_KEY);
+    return SCRIPT_KEYS.contains(key)
+        || RESULT_KEYS.contains(key)
+        || key.equals(TRIGGER_KEY)
+        || key.equals(UNTIL_KEY);
   }
 
   /**
@@ -171,7 +182,15 @@ final class FaultScriptJson {
         readNanos(node.path(START_KEY), START_KEY),
         end.isNumber() ? OptionalLong.of(readNanos(end, END_KEY)) : OptionalLong.empty(),
         readTrigger(node),
-        Optional.ofNullable(node.path(LEADER_KEY).textValue()));
+        Optional.ofNullable(node.path(LEADER_KEY).textValue()),
+        readUntil(node));
+  }
+
+  private static Set<StoreEvent.Kind> readUntil(JsonNode fault) {
+    List<String> labels = fault.path(UNTIL_KEY).valueStream().map(JsonNode::asText).toList();
+    return FaultScript.Entry.AWAITABLE.stream()
+        .filter(event -> labels.contains(event.label()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static Fault readResolved(Fault unresolved, JsonNode node) {

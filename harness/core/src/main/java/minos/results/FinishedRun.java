@@ -25,4 +25,9 @@ public record FinishedRun(
   public Verdict verdict() {
     return outcome.verdict();
   }
+
+  /** How often the faults of its script have begun; 1 without a script. */
+  public int rounds() {
+    return info.test().faults().script().map(it -> it.roundsBegun(faults.size())).orElse(1);
+  }
 }

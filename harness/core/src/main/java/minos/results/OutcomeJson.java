@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,6 +26,7 @@ import minos.outcome.stack.Signature;
  */
 final class OutcomeJson {
   private static final String FINDINGS = "findings";
+  private static final String SAME_CAUSE = "sameCauseAs";
 
   private OutcomeJson() {}
 
@@ -47,6 +50,8 @@ final class OutcomeJson {
         ObjectNode causeJson = node.putObject("cause");
         write(cause.get(), causeJson);
         finding.causeSignature().ifPresent(it -> causeJson.put("fingerprint", it.fingerprint()));
+      } else {
+        finding.causeSignature().ifPresent(it -> node.put(SAME_CAUSE, it.fingerprint()));
       }
       if (!finding.evidence().report().isEmpty()) {
         node.put("report", finding.evidence().report());
@@ -136,7 +141,7 @@ final class OutcomeJson {
         OptionalLong nanos =
             node.has("nanos") ? OptionalLong.of(node.path("nanos").asLong()) : OptionalLong.empty();
         return finding.with(
-            new Signature(node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
+            signatureOf(node),
             new Finding.Evidence(
                 Optional.ofNullable(node.path("node").textValue()),
                 nanos,
@@ -145,5 +150,26 @@ final class OutcomeJson {
       }
     }
     return finding;
+  }
+
+  private static Signature signatureOf(JsonNode finding) {
+    return new Signature(
+        finding.path("reason").asText(), JsonTrees.strings(finding.path("frames")));
+  }
+
+  static Map<String, String> readIdentities(JsonNode root, String workload) {
+    Map<String, String> identities = new LinkedHashMap<>();
+    for (JsonNode node : root.path(FINDINGS)) {
+      Finding withoutCause =
+          Finding.of(
+                  RunCheck.fromLabel(node.path("check").asText()),
+                  /* isViolation= */ true,
+                  List.of())
+              .with(signatureOf(node), Finding.Evidence.of(Optional.empty()));
+      String identity = node.path(SAME_CAUSE).asText(withoutCause.identity(workload).fingerprint());
+      identities.putIfAbsent(
+          node.at("/cause/fingerprint").asText(identity), withoutCause.fingerprint());
+    }
+    return identities;
   }
 }

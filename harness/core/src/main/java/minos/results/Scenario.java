@@ -18,6 +18,7 @@ import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
+import minos.run.series.ConfidenceInterval;
 import minos.schema.StoredJsonFormat;
 
 /**
@@ -25,26 +26,54 @@ import minos.schema.StoredJsonFormat;
  * it has failed.
  *
  * @param description a human-readable description of the faults
+ * @param test ends at its first violation, unless accepted findings showed while it was shrunk
  * @param finding the fingerprint of the scenario's finding; empty before version 0.5.0
+ * @param rounds how many rounds of faults its runs had, up to their failure; 0 if unknown
+ * @param causes the fingerprints under which quarantines know the bug; none before version 0.7.0
  */
 public record Scenario(
-    List<String> description, Test test, int failedRuns, int runs, Optional<String> finding) {
+    List<String> description,
+    Test test,
+    int failedRuns,
+    int runs,
+    Optional<String> finding,
+    int rounds,
+    List<String> causes) {
   public static final String FILE = StoredJsonFormat.SCENARIO.fileName();
 
   /** The accepted probability of wrongly confirming a fix. */
   public static final double FALSE_CONFIRMATION_RISK = 0.01;
 
+  /** Some bugs show only in a new cluster, so the rounds of fewer runs do not count. */
+  private static final int CLUSTERS_MIN = 4;
+
   /** Creates a scenario with a description generated from its faults. */
   public static Scenario of(Test test, int failedRuns, int runs, Optional<String> finding) {
     List<String> description =
         test.faults().script().map(ScriptText::describe).orElse(List.of("no fault is needed"));
-    // A scenario looks for one bug, so its runs end at the first violation.
     return new Scenario(
-        description, test.with(RunOptions.FAIL_FAST, true), failedRuns, runs, finding);
+        description, test, failedRuns, runs, finding, /* rounds= */ 0, /* causes= */ List.of());
   }
 
   public Scenario withTest(Test newTest) {
-    return of(newTest, failedRuns, runs, finding);
+    return of(newTest, failedRuns, runs, finding).withMeasurements(rounds, causes);
+  }
+
+  public Scenario withMeasurements(int roundCount, List<String> fingerprints) {
+    return new Scenario(description, test, failedRuns, runs, finding, roundCount, fingerprints);
+  }
+
+  /**
+   * The chance that so many runs, with so many whole rounds in all, would pass if the bug were
+   * still there, by the lower bound of its rate.
+   */
+  public double chanceOfPassing(int validRuns, int validRounds) {
+    double byRuns = Math.pow(1 - ConfidenceInterval.of(failedRuns, runs).low(), validRuns);
+    if (rounds < runs || validRuns < CLUSTERS_MIN) {
+      return byRuns;
+    }
+    return Math.min(
+        byRuns, Math.pow(1 - ConfidenceInterval.of(failedRuns, rounds).low(), validRounds));
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */
@@ -59,6 +88,10 @@ public record Scenario(
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     description.forEach(root.putArray("about")::add);
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
+    if (rounds > 0) {
+      root.put("rounds", rounds);
+    }
+    causes.forEach(fingerprint -> root.withArray("causes").add(fingerprint));
     // Store the default rule, too: read() takes a missing rule to mean POSIX.
     TestJson.write(
         withDefaultPowerLossRule(test, PowerLossRule.LINUX),
@@ -106,7 +139,9 @@ public record Scenario(
             withDefaultPowerLossRule(test, PowerLossRule.POSIX),
             failedRuns,
             runs,
-            Optional.ofNullable(root.path("finding").textValue())));
+            Optional.ofNullable(root.path("finding").textValue()),
+            root.path("rounds").asInt(),
+            JsonTrees.strings(root.path("causes"))));
   }
 
   /**

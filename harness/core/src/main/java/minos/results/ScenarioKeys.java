@@ -18,7 +18,15 @@ import minos.text.ClosestMatch;
  */
 final class ScenarioKeys {
   private static final List<String> TOP_KEYS =
-      List.of(StoredJsonFormat.VERSION_FIELD, "about", "finding", "failed", "runs", "test");
+      List.of(
+          StoredJsonFormat.VERSION_FIELD,
+          "about",
+          "finding",
+          "causes",
+          "failed",
+          "runs",
+          "rounds",
+          "test");
 
   /** JSON has no comments, so people use such keys. */
   private static final Predicate<String> COMMENT =

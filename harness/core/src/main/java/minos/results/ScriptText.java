@@ -37,13 +37,26 @@ public final class ScriptText {
           entry.endNanos().isPresent()
               ? "for " + Durations.readable(entry.endNanos().getAsLong() - entry.startNanos())
               : "until the end";
-      lines.add("%s%s: %s, %s".formatted(start, trigger, describeFault(entry), duration));
+      lines.add(
+          "%s%s: %s, %s"
+              .formatted(start, trigger, describeFault(entry), duration + describeUntil(entry)));
       previousStart = entry.startNanos();
     }
     if (script.repeats()) {
       lines.add("repeat once the store is available again");
     }
     return lines;
+  }
+
+  private static String describeUntil(FaultScript.Entry entry) {
+    if (entry.until().isEmpty() || entry.endNanos().isEmpty()) {
+      return "";
+    }
+    if (!entry.until().contains(StoreEvent.Kind.LEADER)) {
+      return " and until a write succeeds";
+    }
+    return " and until another node leads"
+        + (entry.until().contains(StoreEvent.Kind.WRITE) ? " and has taken a write" : "");
   }
 
   private static String describeTrigger(StoreEvent.Kind event) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -184,6 +185,17 @@ public final class VerdictJson {
         .flatMap(List::stream)
         .map(JsonNode::asLong)
         .toList();
+  }
+
+  /**
+   * The fingerprint under which quarantines know each finding of a run, in order, each with that of
+   * its symptom.
+   */
+  public static Map<String, String> readIdentities(RunFolder folder, String workload)
+      throws FileAccessException {
+    return folder
+        .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.readIdentities(root, workload))
+        .orElse(Map.of());
   }
 
   /** The index of the violating operation for each failed object. */

@@ -90,7 +90,7 @@ public record FailureReproducer(
                   detector,
                   distinguishableFindings(detection, withRetries)
                       .findFirst()
-                      .map(it -> new WantedBug(it, /* identity= */ Optional.empty())),
+                      .map(WantedBug::exactly),
                   /* otherFailures= */ new ConcurrentSkipListMap<>(),
                   shouldAbort);
           RunSchedule withoutRetries =
@@ -155,10 +155,7 @@ public record FailureReproducer(
 
   /** Without a target finding, only a failure without any finding counts as the same failure. */
   private boolean hasTargetFinding(List<Finding> findings) {
-    return bug.map(it ->
-            findings.stream()
-                .anyMatch(other -> it.isShownBy(other, workload.name(), /* mayLackReads= */ false)))
-        .orElse(findings.isEmpty());
+    return bug.map(it -> findings.stream().anyMatch(it::isShownBy)).orElse(findings.isEmpty());
   }
 
   private void keepIfSmaller(Finding other, OtherFailure failure) {

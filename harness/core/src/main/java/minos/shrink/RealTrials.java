@@ -63,15 +63,20 @@ public final class RealTrials<R> implements Trials {
     default void onWaiting(int activeRuns) {}
   }
 
-  /** The smallest run that has failed, and how many of its repeats failed too. */
-  public record Result<R>(FailedRun<R> smallest, int repeats, int failedRepeats) {}
+  /**
+   * The smallest run that has failed, and how many of its repeats failed too.
+   *
+   * @param sufficientLoad a time of generated load in which all those failures would have shown
+   */
+  public record Result<R>(
+      FailedRun<R> smallest, int repeats, int failedRepeats, Optional<Duration> sufficientLoad) {}
 
   /**
    * Creates the trials for a recorded failure.
    *
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
-   *     with faults generates new operations, because the recorded ones would go to the wrong node
-   *     if another node becomes leader
+   *     with faults or several nodes generates new operations, because the recorded ones would go
+   *     to the wrong node if another node becomes leader
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
@@ -98,7 +103,7 @@ public final class RealTrials<R> implements Trials {
     RunSchedule current = smallest.schedule();
     boolean generatesOperations =
         recorded.schedule().generatedLoadDuration().isPresent()
-            || (!keepsOperations && !current.faults().isEmpty());
+            || (!keepsOperations && (current.nodeCount() > 1 || !current.faults().isEmpty()));
     if (generatesOperations) {
       return hasReproduced()
           ? List.of()
@@ -237,7 +242,7 @@ public final class RealTrials<R> implements Trials {
   /** Measures how often the smallest run fails, in the time that is left. */
   public Result<R> measureResult() {
     if (!hasReproduced()) {
-      return new Result<>(recorded, /* repeats= */ 0, /* failedRepeats= */ 0);
+      return new Result<>(recorded, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
     }
     RunSchedule smallestSchedule = smallest.schedule();
     // A failing run stops early, so a longer load only slows down passing runs.
@@ -262,8 +267,23 @@ public final class RealTrials<R> implements Trials {
                 .map(CandidateBatches.Failed::run)
                 .min(Comparator.comparingLong(FailedRun::failedAtNanos))
                 .orElse(smallest);
+    // A run that confirms a fix takes its whole time, so the scenario gets twice what its slowest
+    // failure took.
+    Optional<Duration> sufficientLoad =
+        batch.failed.stream()
+            .map(it -> it.run().failedAtNanos())
+            .max(Comparator.naturalOrder())
+            .map(nanos ->
+                Duration.ofNanos(
+                        Math.max(LOAD_MIN.toNanos(), 2 * nanos + smallestSchedule.endNanos()))
+                    .truncatedTo(ChronoUnit.SECONDS))
+            .filter(load ->
+                finalSchedule
+                    .generatedLoadDuration()
+                    .filter(it -> load.compareTo(it) < 0)
+                    .isPresent());
     // Passing runs take longest, so runs that the deadline cut off count as passed.
-    return new Result<>(reportedRun, batch.startedRuns, batch.failed.size());
+    return new Result<>(reportedRun, batch.startedRuns, batch.failed.size(), sufficientLoad);
   }
 
   /** The time to reserve for {@link #measureResult}; at most a third of the whole time. */

@@ -1,12 +1,17 @@
 package minos.shrink;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import minos.cluster.StoreEvent;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
+import minos.history.Operation;
 import minos.run.OpScript;
+import minos.run.OperationEffect;
 import minos.run.PartSeeds.Part;
 import minos.run.Test;
 
@@ -64,16 +69,50 @@ public final class RecordedSchedules {
         .toList();
   }
 
+  /**
+   * Makes a fault last until what happened during it has happened again: elections take another
+   * time in each run.
+   */
+  static FaultScript.Entry awaitingItsEvents(FaultScript.Entry fault, History history) {
+    long end = fault.endNanos().orElse(Long.MAX_VALUE);
+    Set<StoreEvent.Kind> events = new HashSet<>();
+    long writesCountFrom = fault.startNanos();
+    Optional<String> leader = fault.leader();
+    for (Op op : history.ops()) {
+      Optional<String> reported = leaderIn(op);
+      if (op.time() > fault.startNanos()
+          && op.time() <= end
+          && reported.isPresent()
+          && !reported.equals(leader)) {
+        events.add(StoreEvent.Kind.LEADER);
+        leader = reported;
+        writesCountFrom = op.time();
+      }
+    }
+    for (Operation operation : history.operations()) {
+      Op invocation = operation.invocation();
+      if (operation.isOk()
+          && invocation.time() >= writesCountFrom
+          && operation.completion().orElseThrow().time() <= end
+          && OperationEffect.of(invocation.f(), invocation.value()).mayWrite()) {
+        events.add(StoreEvent.Kind.WRITE);
+      }
+    }
+    return fault.lastingUntil(events);
+  }
+
+  private static Optional<String> leaderIn(Op op) {
+    return op.isByNemesis() && op.f().equals(Op.LEADERS) && op.value() instanceof List<?> leaders
+        ? leaders.stream().findFirst().map(String::valueOf)
+        : Optional.empty();
+  }
+
   /** Annotates a fault with the last leader that was reported before it began. */
   private static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
     Optional<String> leader = fault.leader();
     for (Op op : history.ops()) {
-      if (op.isByNemesis()
-          && op.f().equals(Op.LEADERS)
-          && op.time() <= fault.startNanos()
-          && op.value() instanceof List<?> leaders
-          && !leaders.isEmpty()) {
-        leader = Optional.of(String.valueOf(leaders.getFirst()));
+      if (op.time() <= fault.startNanos() && leaderIn(op).isPresent()) {
+        leader = leaderIn(op);
       }
     }
     return fault.withLeader(leader);

@@ -282,6 +282,12 @@ public record RunSchedule(
         .withMessageFaults(exceptions);
   }
 
+  /** A copy whose faults last until the events that they had in this history. */
+  public RunSchedule awaitingEventsOf(History history) {
+    return withFaults(
+        faults.stream().map(it -> RecordedSchedules.awaitingItsEvents(it, history)).toList());
+  }
+
   /** A copy whose leader-targeted faults hit the current leader, not the recorded node. */
   public RunSchedule retargetLeader(SystemUnderTest system) {
     return system.tellsWhoLeads()

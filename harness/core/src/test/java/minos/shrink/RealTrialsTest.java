@@ -231,6 +231,32 @@ class RealTrialsTest {
   }
 
   @Test
+  void gives_a_scenario_no_more_load_than_its_failures_needed() {
+    RealTrials.Result<String> result =
+        shrinkWith(
+            LONG,
+            WHOLE.withFaults(List.of(kill("n1", 4))),
+            false,
+            schedule -> new Immediate(schedule, it -> kills(it, "n1")));
+
+    assertEquals(Optional.of(Duration.ofSeconds(8)), result.sufficientLoad());
+  }
+
+  @Test
+  void sends_no_recorded_operations_to_nodes_of_which_another_may_lead() {
+    RunSchedule least =
+        shrinkWith(
+                LONG,
+                WHOLE.withFaults(List.of()),
+                false,
+                schedule -> new Immediate(schedule, it -> true))
+            .smallest()
+            .schedule();
+
+    assertTrue(least.generatedLoadDuration().isPresent(), least::toString);
+  }
+
+  @Test
   void says_that_nothing_failed_again_and_keeps_the_recorded_run() {
     RealTrials.Result<String> result = shrink(1, always(it -> false));
 

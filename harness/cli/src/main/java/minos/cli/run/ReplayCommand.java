@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +33,6 @@ import minos.cluster.World;
 import minos.execution.RunRequest;
 import minos.fault.FaultSupport;
 import minos.fault.schedule.FaultScript;
-import minos.hunt.ConfidenceInterval;
 import minos.outcome.Outcome;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
@@ -46,7 +46,9 @@ import minos.run.FaultSelection;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
+import minos.run.series.ConfidenceInterval;
 import minos.run.series.TestRunner;
+import minos.scenario.AcceptedFindings;
 import minos.scenario.TimedSearch;
 import minos.shrink.RunSchedule;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,8 @@ import picocli.CommandLine.Parameters;
       "  minos replay 8123                          the default test with seed 8123"
     })
 public final class ReplayCommand implements Callable<Integer> {
+  private static final int TRIES = 6;
+
   private final Console console;
   private final InstalledExtensions extensions;
 
@@ -107,8 +111,8 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--times",
       paramLabel = "N",
       description =
-          "Number of repetitions, to measure how often it fails (default: 1; at least 10 for a"
-              + " scenario).")
+          "Number of repetitions, to measure how often it fails (default: until a failure of real"
+              + " programs shows, at most 6; for a scenario, as many as confirm a fix).")
   private @Nullable Integer requestedTimes;
 
   @Option(
@@ -151,6 +155,12 @@ public final class ReplayCommand implements Callable<Integer> {
             && VerdictJson.readRunOutcome(recordedFolder.get())
                 .filter(Outcome::hasNodeViolation)
                 .isPresent();
+    boolean hasFailed =
+        recordedFolder.isPresent()
+            && VerdictJson.readValidity(recordedFolder.get()).equals(Optional.of(Validity.INVALID));
+    if (hasFailed && requestedTimes == null && !test.isSimulated()) {
+      return seekFailure(recordedFolder.get(), request(test.withNodeChecks(checksNodes)));
+    }
     List<Validity> verdicts = new ArrayList<>();
     List<Boolean> historiesMatch = new ArrayList<>();
     TestRunner runner = new TestRunner();
@@ -180,15 +190,54 @@ public final class ReplayCommand implements Callable<Integer> {
       console.say("stopped after %d of %d runs".formatted(runs, times));
       worstValidity = worstValidity.and(Validity.UNKNOWN);
     }
-    if (worstValidity == Validity.VALID
-        && isOtherVersion
-        && test.isSimulated()
-        && VerdictJson.readValidity(recordedFolder.orElseThrow())
-            .equals(Optional.of(Validity.INVALID))) {
+    if (worstValidity == Validity.VALID && isOtherVersion && test.isSimulated() && hasFailed) {
       console.say("UNKNOWN: this is not the run that failed, so its pass confirms no fix");
       return ExitCode.UNKNOWN;
     }
     return historiesMatch.contains(false) ? ExitCode.FAILED : ExitCode.of(worstValidity);
+  }
+
+  /**
+   * Real programs fail only sometimes. The recorded faults and the seed miss different failures, so
+   * they take turns.
+   */
+  private int seekFailure(RunFolder recorded, RunRequest withRecordedFaults) throws Exception {
+    Test test = withRecordedFaults.test();
+    Test original = RunInfo.read(recorded).test();
+    List<Test> ways =
+        original.deployment().equals(test.deployment())
+            ? List.of(test, original.withNodeChecks(test.faults().checksNodes()))
+            : List.of(test);
+    String workload = test.clients().workload();
+    AcceptedFindings accepted = AcceptedFindings.of(withRecordedFaults.system());
+    Collection<String> own = VerdictJson.readIdentities(recorded, workload).keySet();
+    // If the run had only accepted findings, the user is working on them.
+    AcceptedFindings others =
+        own.stream().allMatch(it -> accepted.entryFor(it).isPresent())
+            ? accepted.without(own)
+            : accepted;
+    ReplayRuns.Tally tally =
+        ReplayRuns.perform(
+            console,
+            new ReplayRuns.Plan(
+                number ->
+                    withRecordedFaults.with(
+                        ways.get(number % ways.size())
+                            .with(RunOptions.FAIL_FAST, others.entries().isEmpty())),
+                /* passesNeeded= */ any -> TRIES,
+                /* runsMax= */ any -> TRIES,
+                /* endsAtFailure= */ true,
+                it -> others.entryFor(it, workload).isPresent()));
+    if (tally.hasViolation()) {
+      console.say("it failed again");
+      return ExitCode.INVALID;
+    }
+    console.say(
+        "%d of %d runs passed; that confirms no fix, which needs the scenario that shrink writes"
+            .formatted(tally.valid, tally.runs()));
+    return tally.failures.isEmpty() && tally.runs() == TRIES && 2 * tally.valid > TRIES
+        ? ExitCode.VALID
+        : ExitCode.UNKNOWN;
   }
 
   private static long parseSeed(String digits) throws BadArguments {
@@ -298,7 +347,10 @@ public final class ReplayCommand implements Callable<Integer> {
     SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule = TimedSearch.schedule(run, system);
     Optional<FaultScript> scenarioScript =
-        schedule.script(/* repeats= */ false).filter(FaultScript::isScenario);
+        schedule
+            .script(/* repeats= */ false)
+            .filter(FaultScript::isScenario)
+            .map(FaultScript::withDamageAnywhere);
     if (scenarioScript.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
@@ -170,6 +171,15 @@ public final class ShrinkCommand implements Callable<Integer> {
             : "The scenario, which failed in %d of %d runs:"
                 .formatted(scenario.failedRuns(), scenario.runs()));
     scenario.description().forEach(line -> console.say("  " + line));
+    if (result.causes().size() > 1) {
+      console.say(
+          "It showed as: "
+              + Paint.harmless(
+                  result.causes().stream()
+                      .map(it -> it.fingerprint() + " " + it.describe())
+                      .sorted()
+                      .collect(Collectors.joining("; "))));
+    }
     if (result.schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
       console.say("The faults follow the leader, so a replay may hit other nodes than these.");
     }
@@ -184,26 +194,31 @@ public final class ShrinkCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the named run. If that is {@code latest} and it is valid, picks the latest failed run
-   * instead.
+   * Returns the named run. If that is {@code latest} and it has no finding, picks the latest failed
+   * run instead.
    */
   private RunFolder chooseRun() throws BadArguments, FileAccessException {
     RunFolder named = RunArgument.open(results.folder(), run);
-    if (!run.equals(RunFolder.LATEST) || !isCertainlyValid(named)) {
+    if (!run.equals(RunFolder.LATEST) || !hasNothingToShrink(named)) {
       return named;
     }
     Optional<RunFolder> failed = RunFolder.latestFailed(results.folder());
     failed.ifPresent(folder ->
         console.say(
-            "the latest run is valid; this is the latest with a violation: " + folder.path()));
+            "the latest run has no finding; this is the latest with a violation: "
+                + folder.path()));
     return failed.orElse(named);
   }
 
-  /** Never true for a simulated run with a history: its nodes may have violated an invariant. */
-  private static boolean isCertainlyValid(RunFolder folder) throws FileAccessException {
+  /**
+   * Whether the run is valid, or was only cut short, as the last of a replay may be. Never true for
+   * a simulated run with a history: its nodes may have violated an invariant.
+   */
+  private static boolean hasNothingToShrink(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());
     return !mayViolateInvariant
-        && VerdictJson.readValidity(folder).equals(Optional.of(Validity.VALID));
+        && VerdictJson.readValidity(folder).filter(it -> it != Validity.INVALID).isPresent()
+        && VerdictJson.readRunOutcome(folder).stream().allMatch(it -> it.findings().isEmpty());
   }
 }

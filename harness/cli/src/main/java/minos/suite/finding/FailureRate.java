@@ -1,7 +1,7 @@
 package minos.suite.finding;
 
 import java.util.Locale;
-import minos.hunt.ConfidenceInterval;
+import minos.run.series.ConfidenceInterval;
 
 /** How many runs failed with a finding, out of how many. */
 public record FailureRate(int failed, int runs) {

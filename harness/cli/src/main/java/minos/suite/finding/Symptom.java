@@ -41,7 +41,11 @@ public record Symptom(
 
   /** A fingerprint that includes the store, to resolve a collision with another store's finding. */
   public String fingerprintWithStore() {
-    return new Signature(fingerprint(), List.of(store)).fingerprint();
+    return withStore(fingerprint(), store);
+  }
+
+  public static String withStore(String fingerprint, String store) {
+    return new Signature(fingerprint, List.of(store)).fingerprint();
   }
 
   /** Whether different bugs are likely to share it. */

@@ -7,10 +7,12 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.TestCommandLine;
@@ -39,9 +41,22 @@ class ScenarioReplayTest {
               "in", "sim", "seed", "1", "nodes", "3", "time", "2s", "faults", "none", "keys", "2"));
 
   @ParameterizedTest
-  @CsvSource({"10, 10", "5, 18", "1, 100", "0, 10"})
+  @CsvSource({"10, 4", "9, 6", "5, 18", "1, 100", "0, 10"})
   void repeats_a_rare_failure_more_often(int failedOfTen, int runs) {
-    assertEquals(runs, replay(failedOfTen).requiredRuns());
+    assertEquals(runs, replay(failedOfTen).requiredRuns(tally(0, 0)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 8, 4", "5, 1, 13", "40, 8, 13", "0, 8, 13"})
+  void needs_fewer_runs_if_they_have_more_rounds_than_the_failures_took_but_several_clusters(
+      int roundsBefore, int roundsNow, int runs) {
+    Scenario threeOfFour =
+        new Scenario(
+            List.of(), minos.run.Test.of(OPTIONS), 3, 4, Optional.empty(), roundsBefore, List.of());
+    ReplayRuns.Tally first = tally(1, 0);
+    first.validRounds = roundsNow;
+
+    assertEquals(runs, new ScenarioReplay(replay(0).console(), threeOfFour).requiredRuns(first));
   }
 
   @ParameterizedTest
@@ -55,7 +70,9 @@ class ScenarioReplayTest {
           0 | 0 | 10 | that says nothing about a fix
           """)
   void says_what_its_result_means(int before, int failed, int valid, String meaning) {
-    String summary = replay(before).summary(failed, valid, 10);
+    ReplayRuns.Tally tally = tally(valid, 10 - valid - failed);
+    tally.failures.addAll(Collections.nCopies(failed, List.of()));
+    String summary = replay(before).summary(tally);
 
     assertTrue(summary.contains(meaning), summary);
   }
@@ -102,18 +119,45 @@ class ScenarioReplayTest {
   }
 
   private static Scenario scenario(int failedOfTen) {
-    return new Scenario(List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10, Optional.empty());
+    return new Scenario(
+        List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10, Optional.empty(), 0, List.of());
+  }
+
+  @Test
+  void keeps_what_its_faults_wait_for_and_what_was_measured(@TempDir Path folder) throws Exception {
+    minos.run.Test test = minos.run.Test.of(OPTIONS);
+    FaultScript.Entry pause =
+        new FaultScript.Entry(Fault.byLabel("pause-leader").orElseThrow(), 0, OptionalLong.of(1))
+            .lastingUntil(Set.copyOf(FaultScript.Entry.AWAITABLE));
+    Scenario scenario =
+        Scenario.of(
+                test.with(
+                    test.faults()
+                        .withScript(Optional.of(new FaultScript("shrunk", List.of(pause))))),
+                3,
+                4,
+                Optional.empty())
+            .withMeasurements(9, List.of("ad1c7dca"));
+
+    assertEquals(
+        Optional.of(scenario),
+        Scenario.readFile(Files.writeString(folder.resolve("bug.json"), scenario.toJson())));
+    assertTrue(
+        scenario
+            .description()
+            .getFirst()
+            .endsWith("until another node leads and has taken a write"));
   }
 
   @Test
   void confirms_nothing_if_it_has_never_failed() {
-    assertEquals(Validity.UNKNOWN, replay(0).validity(List.of(Validity.VALID), 1));
-    assertEquals(Validity.VALID, replay(9).validity(List.of(Validity.VALID), 1));
+    assertEquals(Validity.UNKNOWN, replay(0).validity(tally(1, 0), 1));
+    assertEquals(Validity.VALID, replay(9).validity(tally(1, 0), 1));
   }
 
   @Test
   void confirms_a_fix_only_if_valid_runs_have_taken_the_place_of_unknown_ones() {
-    List<Validity> verdicts = List.of(Validity.VALID, Validity.UNKNOWN, Validity.VALID);
+    ReplayRuns.Tally verdicts = tally(2, 1);
 
     assertEquals(Validity.VALID, replay(9).validity(verdicts, 2));
     assertEquals(Validity.UNKNOWN, replay(9).validity(verdicts, 3));
@@ -133,7 +177,9 @@ class ScenarioReplayTest {
                         .withScript(Optional.of(new FaultScript("shrunk", List.of(loss))))),
                 1,
                 1,
-                Optional.empty())
+                Optional.empty(),
+                0,
+                List.of())
             .toJson();
 
     assertEquals(PowerLossRule.LINUX, rule(Files.writeString(folder.resolve("new"), json)));
@@ -147,5 +193,12 @@ class ScenarioReplayTest {
   private static PowerLossRule rule(Path file) throws FileAccessException {
     return PowerLossRule.fromSettings(
         Scenario.readFile(file).orElseThrow().test().clients().settings().values());
+  }
+
+  private static ReplayRuns.Tally tally(int valid, int unknown) {
+    ReplayRuns.Tally tally = new ReplayRuns.Tally();
+    tally.valid = valid;
+    tally.unknown = unknown;
+    return tally;
   }
 }

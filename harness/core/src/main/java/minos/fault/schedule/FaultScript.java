@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
+import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.FaultTrigger;
@@ -49,11 +51,13 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /**
-   * Whether the script repeats, or adapts its nodes to the current leader, so that nodes and times
-   * may vary between runs.
+   * Whether the script repeats, or adapts to the current leader or to events, so that nodes and
+   * times may vary between runs.
    */
   public boolean isScenario() {
-    return repeats || entries.stream().anyMatch(entry -> entry.leader().isPresent());
+    return repeats
+        || entries.stream()
+            .anyMatch(entry -> entry.leader().isPresent() || !entry.until().isEmpty());
   }
 
   /**
@@ -65,13 +69,29 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    * @param trigger the event that it waits for; the wait also delays all later faults
    * @param leader the node that led in the recorded run; if present, {@link NodeMapping} remaps
    *     node names to match the actual leader
+   * @param until what happened during it in the recorded run, and what its healing therefore waits
+   *     for: an election, a write, or an election and then a write
    */
   public record Entry(
       Fault fault,
       long startNanos,
       OptionalLong endNanos,
       Optional<FaultTrigger> trigger,
-      Optional<String> leader) {
+      Optional<String> leader,
+      Set<StoreEvent.Kind> until) {
+    /** The events that a healing can wait for, in the order in which they come. */
+    public static final List<StoreEvent.Kind> AWAITABLE =
+        List.of(StoreEvent.Kind.LEADER, StoreEvent.Kind.WRITE);
+
+    public Entry(
+        Fault fault,
+        long startNanos,
+        OptionalLong endNanos,
+        Optional<FaultTrigger> trigger,
+        Optional<String> leader) {
+      this(fault, startNanos, endNanos, trigger, leader, /* until= */ Set.of());
+    }
+
     public Entry(
         Fault fault, long startNanos, OptionalLong endNanos, Optional<FaultTrigger> trigger) {
       this(fault, startNanos, endNanos, trigger, Optional.empty());
@@ -90,11 +110,15 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     }
 
     public Entry withFault(Fault other) {
-      return new Entry(other, startNanos, endNanos, trigger, leader);
+      return new Entry(other, startNanos, endNanos, trigger, leader, until);
     }
 
     public Entry withLeader(Optional<String> node) {
-      return new Entry(fault, startNanos, endNanos, trigger, node);
+      return new Entry(fault, startNanos, endNanos, trigger, node, until);
+    }
+
+    public Entry lastingUntil(Set<StoreEvent.Kind> events) {
+      return new Entry(fault, startNanos, endNanos, trigger, leader, Set.copyOf(events));
     }
 
     /**
@@ -129,7 +153,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     }
 
     public Entry withTimes(long from, OptionalLong to) {
-      return new Entry(fault, from, to, trigger, leader);
+      return new Entry(fault, from, to, trigger, leader, until);
     }
 
     public Entry mapTimes(LongUnaryOperator time) {
@@ -183,6 +207,19 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     boolean isActiveAt(long nanos) {
       return endNanos.orElse(Long.MAX_VALUE) > nanos;
     }
+  }
+
+  /** See {@link Entry#withDamageAnywhere}. */
+  public FaultScript withDamageAnywhere() {
+    return new FaultScript(
+        source, entries.stream().map(Entry::withDamageAnywhere).toList(), repeats);
+  }
+
+  /**
+   * How many rounds a run has begun that has injected so many faults; 1 unless the script repeats.
+   */
+  public int roundsBegun(int faults) {
+    return repeats ? Math.max(1, Math.ceilDiv(faults, entries.size())) : 1;
   }
 
   /** The different faults in this script. */

@@ -5,15 +5,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 import minos.fault.FaultTrigger;
+import minos.model.Next;
 
 /**
  * Runs a script's steps in order; an overdue step begins at once. A fault with a trigger waits for
- * its event, and all later steps shift with it. A script may repeat; each repetition is a round.
+ * its event, and all later steps shift with it. A script may repeat; each repetition is a round. A
+ * healing waits for what its fault has to bring about, which shifts later steps, too.
  *
  * @param stepsStarted how many steps have begun, across all rounds
  * @param shiftNanos how much later than scripted the next step is due
@@ -29,6 +32,9 @@ record ScriptSchedule(
     implements FaultSchedule {
   /** How long an event may be overdue before the fault begins without it. */
   private static final long EVENT_GRACE_NANOS = 3_000_000_000L;
+
+  /** How long a fault stays after the late event that it waited for, so that clients see both. */
+  private static final long LINGER_NANOS = 200_000_000;
 
   /** A fault's injection or healing. */
   record Step(long scriptedTimeNanos, FaultScript.Entry entry, FaultAction action) {}
@@ -104,7 +110,12 @@ record ScriptSchedule(
     Optional<FaultTrigger> trigger =
         step.action() instanceof FaultAction.Inject inject ? inject.trigger() : Optional.empty();
     if (trigger.isEmpty()) {
-      return nanos < due ? new Next.WaitForTime(due, this) : beginStep(step, trigger, shiftNanos);
+      if (nanos < due) {
+        return new Next.WaitForTime(due, this);
+      }
+      return awaitedEvent(step).isPresent()
+          ? new HealingWait(this, step, /* endNanos= */ OptionalLong.empty()).next(nanos)
+          : beginStep(step, trigger, shiftNanos);
     }
     StoreEvent.Kind event = trigger.get().event();
     // In the recorded run, the fault was injected after waiting this long for its event.
@@ -122,6 +133,25 @@ record ScriptSchedule(
     Optional<FaultTrigger> actualTrigger =
         occurred ? Optional.of(new FaultTrigger(event, nanos - waitStart)) : Optional.empty();
     return beginStep(step, actualTrigger, /* newShiftNanos= */ nanos - step.scriptedTimeNanos());
+  }
+
+  /**
+   * What the step still waits for. Shrinking may have removed the fault that made an event
+   * possible, so it waits only for what can come.
+   */
+  private Optional<StoreEvent.Kind> awaitedEvent(Step step) {
+    Set<StoreEvent.Kind> until = step.entry().until();
+    if (!(step.action() instanceof FaultAction.Heal) || !view.hasMajority()) {
+      return Optional.empty();
+    }
+    if (view.leader().isPresent() && !view.hasConnectedLeader()) {
+      return Optional.of(StoreEvent.Kind.LEADER).filter(until::contains);
+    }
+    StoreView.SeenEvent election = view.events().get(StoreEvent.Kind.LEADER);
+    long since =
+        Math.max(step.entry().startNanos() + shiftNanos, election == null ? 0 : election.nanos());
+    return Optional.of(StoreEvent.Kind.WRITE)
+        .filter(it -> until.contains(it) && !view.hasSuccessfulWriteSince(since));
   }
 
   private Next beginStep(Step step, Optional<FaultTrigger> trigger, long newShiftNanos) {
@@ -156,21 +186,54 @@ record ScriptSchedule(
         action, /* waitsForCompletion= */ endsRound, /* deferrable= */ false, remaining);
   }
 
+  /** A pause within a script. */
+  private interface Wait extends FaultSchedule {
+    ScriptSchedule round();
+
+    @Override
+    default boolean reactsToStore() {
+      return true;
+    }
+
+    @Override
+    default boolean hasPendingFaults() {
+      return round().hasPendingFaults();
+    }
+  }
+
+  /**
+   * Holds back a healing that is due, for at most the time of a failover.
+   *
+   * @param endNanos when to heal; empty while the event has not come
+   */
+  private record HealingWait(ScriptSchedule round, ScriptSchedule.Step step, OptionalLong endNanos)
+      implements Wait {
+    @Override
+    public FaultSchedule withView(StoreView latest) {
+      return new HealingWait(round.withView(latest), step, endNanos);
+    }
+
+    @Override
+    public Next next(long nanos) {
+      long deadline = step.scriptedTimeNanos() + round.shiftNanos + round.view.failoverNanos();
+      Optional<StoreEvent.Kind> awaited = round.awaitedEvent(step);
+      if (endNanos.isEmpty() && awaited.isPresent() && nanos < deadline) {
+        return new Next.WaitForEvent(awaited.get(), deadline, this);
+      }
+      long end = endNanos.orElse(nanos + LINGER_NANOS);
+      return nanos < end
+          ? new Next.WaitForTime(end, new HealingWait(round, step, OptionalLong.of(end)))
+          : round.beginStep(
+              step, /* trigger= */ Optional.empty(), nanos - step.scriptedTimeNanos());
+    }
+  }
+
   /**
    * Waits for a newly acknowledged write, so that every round starts with a serving store.
    *
    * @param since when the wait began; empty before the first call of {@link #next}
    */
-  private record RecoveryWait(ScriptSchedule round, OptionalLong since) implements FaultSchedule {
-    @Override
-    public boolean reactsToStore() {
-      return true;
-    }
-
-    @Override
-    public boolean hasPendingFaults() {
-      return round.hasPendingFaults();
-    }
+  private record RecoveryWait(ScriptSchedule round, OptionalLong since) implements Wait {
 
     @Override
     public FaultSchedule withView(StoreView latest) {

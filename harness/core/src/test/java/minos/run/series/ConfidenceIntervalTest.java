@@ -1,4 +1,4 @@
-package minos.hunt;
+package minos.run.series;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package minos.hunt;
+package minos.run.series;
 
 /**
  * The 95% Wilson score interval for k successes in n trials; valid even for small n or k = 0. See

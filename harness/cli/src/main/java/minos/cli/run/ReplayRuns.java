@@ -1,0 +1,177 @@
+package minos.cli.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import minos.check.Validity;
+import minos.cli.Console;
+import minos.cli.InterruptHandlers;
+import minos.cli.StatusLine;
+import minos.execution.RunExecution;
+import minos.execution.RunListener;
+import minos.execution.RunRequest;
+import minos.outcome.Finding;
+import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
+import minos.report.terminal.TerminalReport;
+import minos.report.terminal.VerdictLine;
+import minos.run.RunOptions;
+import minos.run.StoreMemory;
+import minos.run.series.Footprint;
+import minos.run.series.Job;
+import minos.run.series.TestRunner;
+import minos.run.series.TestSource;
+import minos.scenario.ScheduleSizeText;
+import minos.time.Durations;
+import minos.untested.NotTested;
+
+/** The runs of a replay, until the failure has shown or enough of them have passed. */
+final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunReport, Exception> {
+  private final Console console;
+  private final TestRunner runner;
+  private final Plan plan;
+  private final StatusLine status;
+  private final List<Job<RunReport, Exception>> active = new ArrayList<>();
+  private final Tally tally = new Tally();
+  private int started;
+
+  /**
+   * What to run, and how often.
+   *
+   * @param requests the request of each run, by its number from 0
+   * @param passesNeeded so many valid runs end the replay
+   * @param runsMax the limit, which counts the runs that prove nothing, too
+   * @param endsAtFailure whether the first violation ends the replay
+   * @param isAccepted whether a finding belongs to another bug, which the user has accepted
+   */
+  record Plan(
+      IntFunction<RunRequest> requests,
+      ToIntFunction<Tally> passesNeeded,
+      ToIntFunction<Tally> runsMax,
+      boolean endsAtFailure,
+      Predicate<Finding> isAccepted) {}
+
+  /** How the runs have ended. */
+  static final class Tally {
+    /** The findings of each run that has one which is not accepted. */
+    final List<List<Finding>> failures = new ArrayList<>();
+
+    final List<List<NotTested>> notTested = new ArrayList<>();
+    int valid;
+
+    /** The last round of a run may be cut short, so it is not among these. */
+    int validRounds;
+
+    int unknown;
+
+    boolean hasViolation() {
+      return failures.stream().flatMap(List::stream).anyMatch(Finding::isViolation);
+    }
+
+    int runs() {
+      return failures.size() + valid + unknown;
+    }
+  }
+
+  private ReplayRuns(Console console, TestRunner runner, Plan plan) {
+    this.console = console;
+    this.runner = runner;
+    this.plan = plan;
+    this.status = new StatusLine(console, runner::elapsedNanos);
+  }
+
+  /** Performs the runs, and prints a line for each. */
+  static Tally perform(Console console, Plan plan) throws Exception {
+    ReplayRuns runs = new ReplayRuns(console, new TestRunner(), plan);
+    InterruptHandlers.install(
+        runs.runner, runs.status::onWarning, InterruptHandlers.NO_FURTHER_RUN);
+    runs.runner.run(runs);
+    return runs.tally;
+  }
+
+  private boolean isDecided() {
+    return plan.endsAtFailure() && tally.hasViolation();
+  }
+
+  @Override
+  public Optional<Job<RunReport, Exception>> next(List<Job<RunReport, Exception>> running) {
+    if (isDecided()
+        || started >= plan.runsMax().applyAsInt(tally)
+        || tally.valid + running.size() >= plan.passesNeeded().applyAsInt(tally)) {
+      return Optional.empty();
+    }
+    RunRequest request = plan.requests().apply(started);
+    if (!runner.hasRoom(Footprint.of(request.test(), request.system()), running.size())) {
+      return Optional.empty();
+    }
+    // What other runs have tested would change the faults of a test without a script.
+    StoreMemory memory =
+        request.test().faults().script().isPresent()
+            ? runner.memoryOf(request.system().storeName())
+            : new StoreMemory();
+    RunExecution run =
+        new RunExecution(
+            request.with(RunRequest.Mode.SKIP_DETERMINISM_CHECK, started > 0),
+            RunListener.NONE,
+            memory);
+    started++;
+    active.add(run.partOf(() -> RunReportWriter.writeInSeries(run.execute())));
+    return Optional.of(active.getLast());
+  }
+
+  @Override
+  public void onEnd(Job<RunReport, Exception> job, RunReport report, long nanos) {
+    active.remove(job);
+    status.clear();
+    if (isDecided()) {
+      return; // it was cut short
+    }
+    Validity validity = report.outcome().validity();
+    List<Finding> all = report.outcome().distinctFindings();
+    List<Finding> findings = all.stream().filter(plan.isAccepted().negate()).toList();
+    boolean isAccepted = findings.isEmpty() && !all.isEmpty();
+    // An accepted finding that ended nothing and left no doubt does not keep a run from passing.
+    boolean hasPassed =
+        validity == Validity.VALID
+            || (isAccepted
+                && !report.test().get(RunOptions.FAIL_FAST)
+                && report.outcome().doubts().isEmpty());
+    console.say(
+        "%3d  %-16s %s%s"
+            .formatted(
+                tally.runs() + 1,
+                validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
+                Durations.readable(nanos),
+                isAccepted ? "  another finding, which is quarantined" : ""));
+    // One report for each way to end is enough.
+    boolean isFirstOfItsKind = false;
+    if (!findings.isEmpty()) {
+      isFirstOfItsKind =
+          tally.failures.isEmpty() || (validity == Validity.INVALID && !tally.hasViolation());
+      tally.failures.add(findings);
+    } else if (hasPassed) {
+      tally.valid++;
+      tally.validRounds += Math.max(1, report.finished().rounds() - 1);
+    } else {
+      isFirstOfItsKind = tally.unknown++ == 0 && !isAccepted;
+    }
+    if (isFirstOfItsKind) {
+      console.print(TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true));
+    }
+    tally.notTested.add(report.finished().coverage().notTested());
+    if (isDecided()) {
+      active.forEach(Job::cancel);
+    }
+  }
+
+  @Override
+  public void onWait(List<Job<RunReport, Exception>> running) {
+    if (console.live()) {
+      status.at(
+          ScheduleSizeText.pluralize(running.size(), "run") + " under way", /* progress= */ "");
+    }
+  }
+}
