@@ -11,14 +11,13 @@ import minos.client.CallOutcome;
 import minos.client.socket.SocketClient;
 import minos.cluster.Capability;
 import minos.cluster.Client;
-import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.docker.ContainerCluster;
 import minos.docker.Containers;
 import minos.history.Op;
 import minos.host.cluster.HostServers;
+import minos.host.cluster.ServerCluster;
 import minos.raft.NodeId;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
@@ -30,7 +29,7 @@ import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
 /** The store adapter for real (not simulated) reference store servers. */
-final class RaftKvAdapter implements ContainerCluster.Service {
+final class RaftKvAdapter extends ServerCluster {
   static final int PORT = 7000;
 
   private final HostServers<?> servers;
@@ -52,6 +51,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
       Map<String, InetSocketAddress> adminAddresses,
       Time time,
       Setup setup) {
+    super(servers);
     this.servers = servers;
     this.clientAddresses = clientAddresses;
     this.admin = new RaftKvAdmin(servers, adminAddresses);
@@ -114,34 +114,27 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     return admin.claimedLeaders();
   }
 
-  /**
-   * The faults that turn out to be unavailable, with reasons. On machines, this prepares the clock
-   * faults to see which of them work.
-   */
+  /** On machines, this prepares the clock faults to see which of them work. */
   @Override
-  public Map<Capability, String> lacks() {
-    return hasClockFaults(setup) && servers instanceof Machines
-        ? servers.prepareClocks(setup.nodes())
-        : Map.of();
-  }
-
-  @Override
-  public void proveReady() throws FaultNotInjected {
+  protected Map<Capability, String> prepareFaults() throws FaultNotInjected {
     if (hasClockFaults(setup) && servers instanceof Containers) {
       servers.proveClocks();
     }
     if (mayLosePower(setup)) {
       servers.learnDisks(); // asks each node for its kind of disk
     }
+    return hasClockFaults(setup) && servers instanceof Machines
+        ? servers.prepareClocks(setup.nodes())
+        : Map.of();
   }
 
   @Override
-  public Optional<Members> members(Cluster cluster) {
-    return Optional.of(new RaftKvMembers(cluster, node -> RaftKvWorlds.peerAddress(servers, node)));
+  public Optional<Members> members() {
+    return Optional.of(new RaftKvMembers(this, node -> RaftKvWorlds.peerAddress(servers, node)));
   }
 
   @Override
-  public void close() {
+  protected void disconnect() {
     admin.close();
   }
 

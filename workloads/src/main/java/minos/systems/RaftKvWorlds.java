@@ -121,9 +121,9 @@ record RaftKvWorlds(Setup setup, Time time) {
   private ContainerSpec containerSpec(String image) {
     // Kept servers would outlive Minos, and their watched calls would then fail.
     ContainerSettings settings =
-        setup.needsAny(Capability.SYSTEM_CALLS) && !setup.keep()
-            ? ContainerSettings.NONE.withWatchedCalls()
-            : ContainerSettings.NONE;
+        ContainerSettings.of(
+            /* settableClocks= */ false,
+            /* watchedCalls= */ setup.needsAny(Capability.SYSTEM_CALLS) && !setup.keep());
     List<NodeSpec> nodes =
         setup.nodes().stream()
             .map(node ->
@@ -212,7 +212,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       servers.close();
       throw e;
     }
-    return new ServerCluster(
+    return ServerCluster.start(
         servers,
         () -> new RaftKvAdapter(servers, clientAddresses, adminAddresses, time, setup),
         time,

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
-import minos.docker.Containers;
-import minos.docker.engine.VolumeAccessCheck;
+import minos.docker.EngineFaultLimits;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -191,10 +190,10 @@ class FaultTableTest {
   private static List<String> obstaclesOfThisMachine() {
     Stream<Optional<String>> obstacles =
         Stream.of(
-            Containers.diskObstacle(),
-            Containers.clientCutObstacle(),
-            Containers.limitObstacle(),
-            VolumeAccessCheck.whyUnsupported(),
+            EngineFaultLimits.diskObstacle(),
+            EngineFaultLimits.clientCutObstacle(),
+            EngineFaultLimits.limitObstacle(),
+            EngineFaultLimits.volumeObstacle(),
             VdsoClock.whyUnsupported(),
             SupervisorProbe.local().whyCannotWatchFileCalls(),
             RelayedServers.whyUnsupported());

@@ -3,14 +3,13 @@ package minos.store;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.Supplier;
 import minos.cluster.ClusterFailed;
-import minos.cluster.StartProgress;
+import minos.cluster.SystemUnderTest.Setup;
 import minos.history.Op;
-import minos.host.cluster.ServerCluster;
 import minos.host.cluster.ServerLocation;
-import minos.host.cluster.StoreAdapter;
+import minos.process.ClientPrograms;
 import minos.secret.Masker;
+import minos.store.adapter.DescribedStoreAdapter;
 import minos.store.client.RunKeys;
 import minos.store.description.BuiltInClientDescription;
 import minos.store.description.ClusterPlaceholders;
@@ -23,18 +22,17 @@ import minos.time.Time;
  * An existing cluster that Minos only connects to. It outlives the run, so the run must remove its
  * own data.
  */
-final class AttachedCluster extends ServerCluster {
+final class AttachedCluster extends DescribedStoreAdapter {
   private final ClusterPlaceholders placeholders;
   private final RunKeys keys;
 
   AttachedCluster(
+      Setup setup,
       StoreWorld.PreparedServers prepared,
-      Supplier<StoreAdapter> adapter,
+      Optional<ClientPrograms> programs,
       RunKeys keys,
-      Time time,
-      StartProgress progress)
-      throws ClusterFailed {
-    super(prepared.servers(), adapter, time, progress);
+      Time time) {
+    super(setup, prepared, programs, keys, time);
     this.placeholders = prepared.placeholders();
     this.keys = keys;
   }

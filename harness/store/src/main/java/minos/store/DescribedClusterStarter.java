@@ -2,13 +2,11 @@ package minos.store;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest.Setup;
 import minos.host.cluster.ServerCluster;
 import minos.host.cluster.Servers;
-import minos.host.cluster.StoreAdapter;
 import minos.log.MinosLog;
 import minos.process.ClientPrograms;
 import minos.store.adapter.DescribedStoreAdapter;
@@ -55,11 +53,14 @@ final class DescribedClusterStarter {
         StoreWorld.PreparedServers prepared = world.prepare(store, setup, time);
         servers = Optional.of(prepared.servers());
         addressListener.accept(prepared.placeholders());
-        Supplier<StoreAdapter> adapter =
-            () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
-        return store.attachment().isPresent()
-            ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
-            : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
+        return ServerCluster.start(
+            prepared.servers(),
+            () ->
+                store.attachment().isPresent()
+                    ? new AttachedCluster(setup, prepared, programs, keys, time)
+                    : new DescribedStoreAdapter(setup, prepared, programs, keys, time),
+            time,
+            setup.progress());
       } catch (ClusterFailed e) {
         programs.ifPresent(ClientPrograms::close);
         Optional<StoreWorld> fallback =

@@ -240,17 +240,11 @@ public final class ContainerStore<D> implements SystemUnderTest {
     try {
       AdoptedContainers servers =
           AdoptedContainers.adopt(containers.start(cleanUps), sessionLabels(), setup, time);
-      return new ServerCluster(
-          servers, () -> new DriverAdapter(servers, calls, setup, time), time, setup.progress()) {
-        @Override
-        public void close() {
-          try {
-            super.close();
-          } finally {
-            runOnce(cleanUps);
-          }
-        }
-      };
+      return ServerCluster.start(
+          servers,
+          () -> new DriverAdapter(servers, calls, setup, time, () -> runOnce(cleanUps)),
+          time,
+          setup.progress());
     } catch (ClusterFailed | RuntimeException e) {
       runOnce(cleanUps);
       throw e instanceof ClusterFailed failed

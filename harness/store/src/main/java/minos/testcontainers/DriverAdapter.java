@@ -12,14 +12,14 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.docker.AdoptedContainers;
 import minos.history.Op;
 import minos.host.ParallelTasks;
-import minos.host.cluster.StoreAdapter;
+import minos.host.cluster.ServerCluster;
 import minos.store.driver.BlockingClient;
 import minos.store.driver.DriverSettings;
 import minos.store.driver.StoreConnection;
 import minos.time.Time;
 
 /** Opens the clients of a {@link ContainerStore}, and probes its nodes for readiness. */
-final class DriverAdapter implements StoreAdapter {
+final class DriverAdapter extends ServerCluster {
   /** Generous, since an unknown store may have slow elections. */
   private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 
@@ -41,6 +41,7 @@ final class DriverAdapter implements StoreAdapter {
   private final List<DriverSettings.Server> servers;
   private final StoreConnection.Opener opener;
   private final Time time;
+  private final Runnable afterClose;
   private volatile String lastError = "no answer";
 
   private record Address(AdoptedContainers cluster, String name) implements NodeAddress {
@@ -62,7 +63,14 @@ final class DriverAdapter implements StoreAdapter {
     }
   }
 
-  DriverAdapter(AdoptedContainers cluster, DriverCalls<?> calls, Setup setup, Time time) {
+  DriverAdapter(
+      AdoptedContainers cluster,
+      DriverCalls<?> calls,
+      Setup setup,
+      Time time,
+      Runnable afterClose) {
+    super(cluster);
+    this.afterClose = afterClose;
     // Use fresh keys: containers may outlive a run, and the checker expects empty objects.
     String prefix = "minos-%x-".formatted(setup.run().hashCode());
     this.servers =
@@ -80,7 +88,7 @@ final class DriverAdapter implements StoreAdapter {
 
   /** Whether any node answers a read; in many stores only the leader does. */
   @Override
-  public boolean isReady() {
+  protected boolean isReady() {
     return ParallelTasks.map(servers, RuntimeException.class, this::answersRead).contains(true);
   }
 
@@ -108,12 +116,12 @@ final class DriverAdapter implements StoreAdapter {
   }
 
   @Override
-  public String whyNotReady() {
+  protected String whyNotReady() {
     return "no node answers a read of the driver (" + lastError + ")";
   }
 
   @Override
-  public Duration startLimit() {
+  public Duration startTimeout() {
     return START_TIMEOUT;
   }
 
@@ -128,5 +136,11 @@ final class DriverAdapter implements StoreAdapter {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      afterClose.run();
+    }
+  }
 }

@@ -20,7 +20,6 @@ import minos.docker.engine.DockerLabels;
 import minos.docker.engine.DockerObjectRemover;
 import minos.docker.engine.LeftoverRemover;
 import minos.docker.image.ToolsImage;
-import minos.docker.network.BridgeNetworks;
 import minos.docker.network.ContainerReachability;
 import minos.docker.node.AdoptedContainer;
 import minos.docker.node.IpAddressPreserver;
@@ -130,7 +129,9 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       return port;
     }
     Ports.Binding[] published =
-        BridgeNetworks.settingsOf(engine, containerId(node))
+        engine
+            .inspect(containerId(node))
+            .getNetworkSettings()
             .getPorts()
             .getBindings()
             .get(ExposedPort.tcp(port));
@@ -154,13 +155,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       properties.put("address-" + node.name(), node.host().address());
       properties.put(
           "image-" + node.name(),
-          String.valueOf(
-              engine
-                  .client()
-                  .inspectContainerCmd(containerId(node.name()))
-                  .exec()
-                  .getConfig()
-                  .getImage()));
+          String.valueOf(engine.inspect(containerId(node.name())).getConfig().getImage()));
     }
     return properties;
   }

@@ -15,23 +15,15 @@ import minos.docker.network.ContainerReachability;
 import minos.docker.node.ContainerLayout;
 import minos.docker.node.KeptClusterHealer;
 import minos.host.cluster.ServerCluster;
-import minos.host.cluster.StoreAdapter;
 import minos.text.MinosCommandName;
 import minos.time.Time;
 
-/** Starts a cluster in containers, for a system under test that is defined by Java code. */
-public final class ContainerCluster extends ServerCluster {
-  private ContainerCluster(
-      Containers containers,
-      Function<Containers, Service> serviceFactory,
-      Time time,
-      StartProgress progress)
-      throws ClusterFailed {
-    super(containers, () -> serviceFactory.apply(containers), time, progress);
-  }
-
-  /** The parts specific to a system under test: clients, leaders, members. */
-  public interface Service extends StoreAdapter {}
+/**
+ * What all systems under test in containers need: the check of the engine, the clean-up, and the
+ * start.
+ */
+public final class ContainerCluster {
+  private ContainerCluster() {}
 
   /** Provides the image of a system; see {@link Images#ensure}. */
   public interface Image {
@@ -84,31 +76,19 @@ public final class ContainerCluster extends ServerCluster {
     }
   }
 
-  /** Starts a cluster without reporting its progress. */
-  public static Cluster start(
-      String imageOverride,
-      Image defaultImage,
-      Function<String, ContainerSpec> specFactory,
-      Function<Containers, Service> serviceFactory,
-      Time time)
-      throws ClusterFailed {
-    return start(
-        imageOverride, defaultImage, specFactory, serviceFactory, time, StartProgress.NONE);
-  }
-
   /**
    * Starts the nodes and waits until they are ready.
    *
    * @param imageOverride the user's replacement for the default image, or empty
    * @param defaultImage the system's own image
    * @param specFactory creates the spec from the image's name
-   * @param serviceFactory creates the service from the started nodes, which may not be ready yet
+   * @param clusterFactory creates the cluster from the started nodes, which may not be ready yet
    */
   public static Cluster start(
       String imageOverride,
       Image defaultImage,
       Function<String, ContainerSpec> specFactory,
-      Function<Containers, Service> serviceFactory,
+      Function<Containers, ServerCluster> clusterFactory,
       Time time,
       StartProgress progress)
       throws ClusterFailed {
@@ -120,8 +100,8 @@ public final class ContainerCluster extends ServerCluster {
                   : requireImage(engine, imageOverride);
           return ContainerLayout.of(specFactory.apply(image));
         };
-    return new ContainerCluster(
-        Containers.create(preparation, time).startAll(progress), serviceFactory, time, progress);
+    Containers containers = Containers.create(preparation, time).startAll(progress);
+    return ServerCluster.start(containers, () -> clusterFactory.apply(containers), time, progress);
   }
 
   /** Checks that the image exists, before anything is created. */

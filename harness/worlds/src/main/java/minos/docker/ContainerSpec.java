@@ -2,6 +2,7 @@ package minos.docker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import minos.cluster.StoredFiles;
 import minos.docker.engine.DockerLabels;
@@ -34,7 +35,7 @@ public record ContainerSpec(
    * @param dataPath the folder in the container that is kept on a volume
    * @param files the files in the container that are collected with the logs, see {@link
    *     minos.host.cluster.FileGlob}
-   * @param layout recognizes the node's log and snapshot files
+   * @param layout recognizes logs and snapshots by their names in the data folder
    * @param diskMegabytes the size of a dedicated file system for the data folder; 0 for an ordinary
    *     volume
    * @param settings rarely needed settings
@@ -46,56 +47,9 @@ public record ContainerSpec(
       List<Integer> ports,
       String dataPath,
       List<String> files,
-      Layout layout,
+      BiPredicate<StoredFiles.Kind, String> layout,
       int diskMegabytes,
       ContainerSettings settings) {
-
-    /** Creates a container without special settings. */
-    public NodeSpec(
-        String name,
-        List<String> command,
-        Map<String, String> environment,
-        List<Integer> ports,
-        String dataPath,
-        List<String> files,
-        Layout layout,
-        int diskMegabytes) {
-      this(
-          name,
-          command,
-          environment,
-          ports,
-          dataPath,
-          files,
-          layout,
-          diskMegabytes,
-          ContainerSettings.NONE);
-    }
-
-    /** Creates a spec with {@link Layout#UNKNOWN}. */
-    public NodeSpec(
-        String name,
-        List<String> command,
-        Map<String, String> environment,
-        List<Integer> ports,
-        String dataPath,
-        List<String> files) {
-      this(
-          name,
-          command,
-          environment,
-          ports,
-          dataPath,
-          files,
-          Layout.UNKNOWN,
-          /* diskMegabytes= */ 0);
-    }
-
-    /** A copy with a dedicated disk, so that disk faults need no support from the server. */
-    public NodeSpec onOwnDisk(int megabytes) {
-      return new NodeSpec(
-          name, command, environment, ports, dataPath, files, layout, megabytes, settings);
-    }
 
     /** The folders in the container that are kept on volumes. */
     public List<String> dataPaths() {
@@ -103,20 +57,6 @@ public record ContainerSpec(
           .filter(path -> !path.isEmpty())
           .toList();
     }
-
-    /** A copy with other settings. */
-    public NodeSpec with(ContainerSettings newSettings) {
-      return new NodeSpec(
-          name, command, environment, ports, dataPath, files, layout, diskMegabytes, newSettings);
-    }
-  }
-
-  /** Recognizes logs and snapshots by their names in the data folder. */
-  public interface Layout {
-    /** Recognizes no file as a log or snapshot. */
-    Layout UNKNOWN = (kind, name) -> false;
-
-    boolean is(StoredFiles.Kind kind, String name);
   }
 
   /**

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,12 +15,9 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StartProgress;
 import minos.docker.engine.EngineErrorExplainer;
 import minos.docker.engine.LeftoverRemover;
-import minos.docker.engine.VolumeAccessCheck;
-import minos.docker.image.ImageProgram;
 import minos.docker.network.ContainerReachability;
 import minos.docker.network.PublishedPorts;
 import minos.docker.network.Subnet;
-import minos.docker.node.Cgroup;
 import minos.docker.node.ContainerLayout;
 import minos.docker.node.ContainerNode;
 import minos.docker.node.DockerObjectManager;
@@ -29,9 +25,7 @@ import minos.docker.node.NodeShell;
 import minos.docker.node.SelfReportedClockProbe;
 import minos.host.clock.PreloadedLibraryClockProbe;
 import minos.host.cluster.HostServers;
-import minos.host.disk.LoopDisk;
 import minos.host.syscall.SyscallStatistics;
-import minos.local.CommandResult;
 import minos.sighting.SightingLog;
 import minos.time.Time;
 
@@ -103,25 +97,12 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Removes leftovers of killed runs, then creates and starts all nodes concurrently. Returns when
-   * their processes are running; they may not be ready yet.
+   * Removes leftovers of killed runs, then creates the containers.
    *
    * @param engine remains open when the cluster is closed
-   * @throws ClusterFailed with a one-line message, after cleaning up
    */
-  public static Containers start(Engine engine, ContainerSpec spec, Time time)
+  static Containers create(Engine engine, NodeShell shell, ContainerLayout layout, Time time)
       throws ClusterFailed {
-    return start(engine, new NodeShell(engine), spec, time, StartProgress.NONE);
-  }
-
-  static Containers start(
-      Engine engine, NodeShell shell, ContainerSpec spec, Time time, StartProgress progress)
-      throws ClusterFailed {
-    return create(engine, shell, ContainerLayout.of(spec), time).startAll(progress);
-  }
-
-  private static Containers create(
-      Engine engine, NodeShell shell, ContainerLayout layout, Time time) throws ClusterFailed {
     LeftoverRemover.remove(engine);
     DockerObjectManager objectManager =
         new DockerObjectManager(engine, ContainerReachability.of(engine), shell, layout);
@@ -135,8 +116,8 @@ public final class Containers extends HostServers<ContainerNode> {
     }
   }
 
-  /** Starts all nodes; removes everything if that fails. */
-  Containers startAll(StartProgress progress) throws ClusterFailed {
+  /** Starts all nodes, which may not be ready on return; removes everything if that fails. */
+  public Containers startAll(StartProgress progress) throws ClusterFailed {
     try {
       start(nodes.stream().map(ContainerNode::name).toList(), progress);
       return this;
@@ -158,49 +139,6 @@ public final class Containers extends HostServers<ContainerNode> {
     }
     if (spec.keep()) {
       removeShutdownHook();
-    }
-  }
-
-  /** Why nodes cannot have their own disks here, in one line; empty if they can. */
-  public static Optional<String> diskObstacle() {
-    return VolumeAccessCheck.whyUnsupported().or(LoopDisk::unsupportedReason);
-  }
-
-  /**
-   * Why a server's clocks cannot be changed, in one line; empty if no reason is known. The cluster
-   * may still fail to start.
-   *
-   * @param command the server's command, used if its image has none
-   */
-  public static Optional<String> clockObstacle(String image, List<String> command) {
-    return ImageProgram.whyNoClockFaults(image, command);
-  }
-
-  /** Why clients cannot be partitioned from nodes here, in one line; empty if they can. */
-  public static Optional<String> clientCutObstacle() {
-    try (Engine engine = Engine.connect()) {
-      ContainerReachability reachability = ContainerReachability.of(engine);
-      return reachability.isDirect()
-          ? Optional.empty()
-          : Optional.of(
-              "clients reach containers only "
-                  + reachability
-                  + ", so a partition between clients and "
-                  + "nodes cannot be verified");
-    } catch (ClusterFailed e) {
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /**
-   * Why the resource limits of running containers cannot be changed, in one line; empty if they
-   * can.
-   */
-  public static Optional<String> limitObstacle() {
-    try (Engine engine = Engine.connect()) {
-      return Cgroup.whyUnsupported(engine);
-    } catch (ClusterFailed e) {
-      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 
@@ -244,29 +182,12 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Runs a command in a running node's container, using the programs of its image.
-   *
-   * @return the result; {@link CommandResult#isProgramMissing} distinguishes a missing program from
-   *     a stopped node
-   */
-  public LocalCommand.Result runInside(String node, Duration timeout, String... command) {
-    CommandResult result = node(node).host().runInServerEnv(timeout, command);
-    return new LocalCommand.Result(result.exitCode(), result.output());
-  }
-
-  /**
    * Replaces the container of a node that is down, for example to run another version of its image.
-   * The node keeps its address and data. Any failure is reported as {@link FaultNotInjected}.
+   * The node keeps its address and data.
    */
   public void replace(ContainerSpec.NodeSpec next) throws FaultNotInjected {
-    replace(new ContainerLayout.Container(next, /* files= */ List.of()));
-  }
-
-  /** Replaces a stopped node's container, and copies the given files into the new container. */
-  public void replace(ContainerLayout.Container next) throws FaultNotInjected {
     try {
-      objectManager.replaceContainer(node(next.spec().name()), next.spec());
-      node(next.spec().name()).setFiles(next.files());
+      objectManager.replaceContainer(node(next.name()), next);
     } catch (ClusterFailed e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }

@@ -1,6 +1,7 @@
 package minos.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -161,6 +162,11 @@ public final class Engine implements AutoCloseable {
   /** Returns Docker's Java client; only this package and its subpackages use it. */
   public DockerClient client() {
     return client;
+  }
+
+  /** The settings and the state of a container. */
+  public InspectContainerResponse inspect(String container) {
+    return client.inspectContainerCmd(container).exec();
   }
 
   public URI endpoint() {

@@ -63,24 +63,11 @@ public final class Images {
   /**
    * Builds an image, as {@code docker build} does.
    *
-   * @param context folder with a Dockerfile and all files that it copies
    * @param log receives the output of the engine, line by line
    * @return the image's id
    * @throws ClusterFailed with the last output of the failed step
    */
-  public static String build(
-      Engine engine, String name, Path context, Map<String, String> labels, Consumer<String> log)
-      throws ClusterFailed {
-    return build(engine, name, new ImageBuild(context), labels, log);
-  }
-
-  /** Builds an image with options. */
-  public static String build(
-      Engine engine,
-      String name,
-      ImageBuild build,
-      Map<String, String> labels,
-      Consumer<String> log)
+  public static String build(Engine engine, String name, ImageBuild build, Consumer<String> log)
       throws ClusterFailed {
     BuildImageCmd command =
         engine
@@ -90,7 +77,7 @@ public final class Images {
             .withDockerfile(build.context().resolve(build.dockerfile()).toFile());
     build.arguments().forEach(command::withBuildArg);
     build.target().ifPresent(command::withTarget);
-    return build(engine, name, command, labels, log);
+    return build(engine, name, command, /* labels= */ Map.of(), log);
   }
 
   private static String build(

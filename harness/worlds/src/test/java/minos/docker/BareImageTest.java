@@ -16,6 +16,7 @@ import minos.cluster.Node;
 import minos.cluster.Resources;
 import minos.cluster.capability.HasResources;
 import minos.docker.image.ToolsImage;
+import minos.local.CommandResult;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;
@@ -56,7 +57,7 @@ class BareImageTest {
     List<ContainerSpec.NodeSpec> nodes =
         List.of(GreetingServers.node("n1"), GreetingServers.node("n2"));
     cluster =
-        Containers.start(
+        GreetingServers.start(
             engine, new ContainerSpec(RUN, image, nodes, false, false), new RealTime());
     awaitAnswers();
   }
@@ -108,7 +109,7 @@ class BareImageTest {
 
     n1.start();
 
-    String rules = cluster.run("n1", "iptables -S");
+    String rules = GreetingServers.run(cluster, "n1", "iptables -S");
     assertTrue(!rules.contains("DROP"), rules);
   }
 
@@ -131,13 +132,13 @@ class BareImageTest {
     Duration limit = Duration.ofSeconds(20);
     Node n1 = cluster.nodes().getFirst();
 
-    LocalCommand.Result running = cluster.runInside("n1", limit, "sh", "-c", ":");
+    CommandResult running = cluster.node("n1").host().runInServerEnv(limit, "sh", "-c", ":");
     n1.kill();
-    LocalCommand.Result down = cluster.runInside("n1", limit, "sh", "-c", ":");
+    CommandResult down = cluster.node("n1").host().runInServerEnv(limit, "sh", "-c", ":");
     n1.start();
 
-    assertTrue(running.lacksProgram(), running::toString);
-    assertTrue(!down.lacksProgram() && !down.succeeded(), down::toString);
+    assertTrue(running.isProgramMissing(), running::toString);
+    assertTrue(!down.isProgramMissing() && !down.succeeded(), down::toString);
   }
 
   private static void awaitAnswers() {

@@ -46,10 +46,12 @@ class ClocksInAnyImageTest {
             folder -> Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE),
             line -> {});
     ContainerSpec.NodeSpec node =
-        GreetingServers.node("n1", Map.of("NAME", "n1", "SAYS_TIME", "1"))
-            .with(ContainerSettings.NONE.withClocks());
+        GreetingServers.with(
+            GreetingServers.node("n1", Map.of("NAME", "n1", "SAYS_TIME", "1")),
+            0,
+            ContainerSettings.of(true, false));
     cluster =
-        Containers.start(
+        GreetingServers.start(
             engine,
             new ContainerSpec("clocks-test", image, List.of(node), false, false),
             new RealTime());

@@ -39,7 +39,7 @@ class ContainerFailuresTest {
   @Test
   void says_that_its_name_is_in_use_and_leaves_the_other_one_alone() throws ClusterFailed {
     ContainerSpec spec = GreetingServers.spec("clash-test", false, "n1");
-    try (Containers first = Containers.start(engine, spec, new RealTime())) {
+    try (Containers first = GreetingServers.start(engine, spec, new RealTime())) {
       String lastErrorLine = lastErrorLine(spec);
 
       assertTrue(lastErrorLine.startsWith("another run uses this name"), lastErrorLine);
@@ -60,7 +60,7 @@ class ContainerFailuresTest {
   @Test
   void says_which_node_is_down_and_what_it_said_last() {
     ContainerSpec.NodeSpec broken =
-        new ContainerSpec.NodeSpec(
+        GreetingServers.node(
             "n1",
             List.of("bash", "-c", "echo no disk; exit 3"),
             Map.of(),
@@ -70,7 +70,7 @@ class ContainerFailuresTest {
     ContainerSpec spec = new ContainerSpec("ended-test", Images.BASE, List.of(broken), false);
 
     String lastErrorLine;
-    try (Containers cluster = Containers.start(engine, spec, new RealTime())) {
+    try (Containers cluster = GreetingServers.start(engine, spec, new RealTime())) {
       // It ended after the start had looked.
       assertTrue(Polling.until(Duration.ofSeconds(20), () -> fallen(cluster).isPresent()));
       lastErrorLine = fallen(cluster).orElseThrow();
@@ -104,7 +104,7 @@ class ContainerFailuresTest {
   private String lastErrorLine(ContainerSpec spec) {
     ClusterFailed failure =
         assertThrows(
-            ClusterFailed.class, () -> Containers.start(engine, spec, new RealTime()).close());
+            ClusterFailed.class, () -> GreetingServers.start(engine, spec, new RealTime()).close());
     return String.valueOf(failure.getMessage());
   }
 }

@@ -17,7 +17,6 @@ import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
 import minos.cluster.capability.HasFiles;
 import minos.cluster.capability.HasResources;
-import minos.docker.engine.VolumeAccessCheck;
 import minos.time.Polling;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +43,8 @@ class ContainerNodeTest {
   static void start() throws ClusterFailed {
     engine = Engine.connect();
     cluster =
-        Containers.start(engine, GreetingServers.spec("node-test", false, "n1"), new RealTime());
+        GreetingServers.start(
+            engine, GreetingServers.spec("node-test", false, "n1"), new RealTime());
     node = cluster.nodes().getFirst();
     awaitAnswer();
   }
@@ -139,8 +139,8 @@ class ContainerNodeTest {
   @Test
   void has_its_files_changed_only_while_it_is_down() throws FaultNotInjected {
     assumeTrue(
-        VolumeAccessCheck.whyUnsupported().isEmpty(),
-        () -> VolumeAccessCheck.whyUnsupported().orElseThrow());
+        EngineFaultLimits.volumeObstacle().isEmpty(),
+        () -> EngineFaultLimits.volumeObstacle().orElseThrow());
     assertThrows(FaultNotInjected.class, () -> node.require(HasFiles.class).files());
     node.kill();
 
@@ -157,7 +157,7 @@ class ContainerNodeTest {
 
   /** What the first of the two files says: version 1 of control groups has one, 2 the other. */
   private static String quota() throws FaultNotInjected {
-    return cluster.run("n1", CPU + " 2>/dev/null; true");
+    return GreetingServers.run(cluster, "n1", CPU + " 2>/dev/null; true");
   }
 
   private static void awaitAnswer() {

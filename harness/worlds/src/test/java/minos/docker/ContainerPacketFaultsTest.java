@@ -39,7 +39,7 @@ class ContainerPacketFaultsTest {
   static void start() throws Exception {
     engine = Engine.connect();
     cluster =
-        Containers.start(
+        GreetingServers.start(
             engine, GreetingServers.spec("packets-test", false, "n1", "n2", "n3"), new RealTime());
   }
 
@@ -64,7 +64,7 @@ class ContainerPacketFaultsTest {
     assertTrue(share > 0.25 && share < 0.75, line);
     assertEquals(0, matching(evidence, "n2 to n3: .*"), "only links of n1");
     assertEquals(3, matching(healed, "n\\d: all rules and queues of Minos removed"));
-    assertFalse(cluster.run("n1", "iptables -w -S").contains("MINOS"));
+    assertFalse(GreetingServers.run(cluster, "n1", "iptables -w -S").contains("MINOS"));
   }
 
   @Test
@@ -75,13 +75,13 @@ class ContainerPacketFaultsTest {
         cluster.network().disturb(new Disturbance(Trouble.RATE, Map.of("n1", 256L)));
     node("n1").kill();
     node("n1").start();
-    String queues = cluster.run("n1", "tc qdisc show");
+    String queues = GreetingServers.run(cluster, "n1", "tc qdisc show");
     Evidence healed = cluster.network().calm();
 
     assertEquals(3, matching(evidence, "n\\d: tbf handled [1-9]\\d* packets, delayed [1-9].*"));
     assertTrue(queues.contains("parent 6d69:20 rate 256Kbit"), queues);
     assertEquals(3, matching(healed, "n\\d: all rules and queues of Minos removed"));
-    assertFalse(cluster.run("n2", "tc qdisc show").contains("htb"));
+    assertFalse(GreetingServers.run(cluster, "n2", "tc qdisc show").contains("htb"));
   }
 
   @Test
@@ -135,11 +135,11 @@ class ContainerPacketFaultsTest {
 
   @Test
   void resets_connections_that_were_there_before_so_that_they_come_by_the_relay() throws Exception {
-    cluster.run("n2", talk("n1"));
-    String before = cluster.run("n2", "cat /tmp/talk.err");
+    GreetingServers.run(cluster, "n2", talk("n1"));
+    String before = GreetingServers.run(cluster, "n2", "cat /tmp/talk.err");
 
     cluster.network().disturb(new Disturbance(Trouble.HALF_OPEN, Map.of("n1", 1000L)));
-    String after = cluster.run("n2", LAST_WORDS);
+    String after = GreetingServers.run(cluster, "n2", LAST_WORDS);
     cluster.network().calm();
 
     assertEquals("", before.strip());
@@ -182,19 +182,20 @@ class ContainerPacketFaultsTest {
     String script =
         "timeout %d bash -c 'exec 3<>/dev/tcp/%s/%d && read -r line <&3 && echo $line' || true"
             .formatted(seconds, to, GreetingServers.PORT);
-    return cluster.run(from, script).strip();
+    return GreetingServers.run(cluster, from, script).strip();
   }
 
   private static long millisToAsk(String from, String to) throws FaultNotInjected {
     String script =
         "t=${EPOCHREALTIME/./}; exec 3<>/dev/tcp/%s/%d; read -r line <&3; echo $(( (${EPOCHREALTIME/./} - t) / 1000 ))"
             .formatted(to, GreetingServers.PORT);
-    return Long.parseLong(cluster.run(from, script).strip());
+    return Long.parseLong(GreetingServers.run(cluster, from, script).strip());
   }
 
   /** Holds a connection from a node to another, which has a listener for it, and speaks by it. */
   private static String talk(String to) throws FaultNotInjected {
-    cluster.run(
+    GreetingServers.run(
+        cluster,
         to,
         """
         perl -MSocket -e 'socket(S,PF_INET,SOCK_STREAM,0);setsockopt(S,SOL_SOCKET,SO_REUSEADDR,1);

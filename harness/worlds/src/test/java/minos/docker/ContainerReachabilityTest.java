@@ -14,7 +14,6 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Grudge;
 import minos.cluster.Node;
-import minos.cluster.StartProgress;
 import minos.docker.network.ContainerAddressingProbe;
 import minos.docker.network.ContainerReachability;
 import minos.docker.node.NodeShell;
@@ -70,7 +69,7 @@ class ContainerReachabilityTest {
     ContainerSpec spec = GreetingServers.spec("reach-test", false, "n1", "n2");
     NodeShell shell = new NodeShell(elsewhere.engine(), false);
     try (Containers cluster =
-        Containers.start(elsewhere.engine(), shell, spec, new RealTime(), StartProgress.NONE)) {
+        GreetingServers.start(elsewhere.engine(), shell, spec, new RealTime())) {
       assertEquals(
           new ContainerReachability("127.0.0.1"), ContainerReachability.of(elsewhere.engine()));
       assertEquals("n1", GreetingServers.answer(cluster, "n1"));

@@ -20,7 +20,6 @@ import minos.cluster.Grudge;
 import minos.cluster.LogArrivalTimes;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
-import minos.cluster.StartProgress;
 import minos.docker.node.NodeShell;
 import minos.host.ServerNode;
 import minos.host.net.PartitionScripts;
@@ -58,7 +57,7 @@ class ContainersTest {
   static void start() throws ClusterFailed {
     engine = Engine.connect();
     cluster =
-        Containers.start(
+        GreetingServers.start(
             engine,
             GreetingServers.spec("containers-test", false, "n1", "n2", "n3"),
             new RealTime());
@@ -88,7 +87,9 @@ class ContainersTest {
   void has_each_name_once_in_its_hosts_file() {
     String hosts =
         cluster
-            .runInside("n2", Duration.ofSeconds(20), "grep", "-ow", "n[123]", "/etc/hosts")
+            .node("n2")
+            .host()
+            .runInServerEnv(Duration.ofSeconds(20), "grep", "-ow", "n[123]", "/etc/hosts")
             .output();
 
     assertEquals(List.of("n1", "n2", "n3"), hosts.lines().sorted().toList());
@@ -117,7 +118,7 @@ class ContainersTest {
   void cuts_one_way_only() throws FaultNotInjected {
     Evidence evidence = cluster.network().drop(N2_DEAF_TO_N1);
 
-    String counts = cluster.run("n2", PartitionScripts.readCounters());
+    String counts = GreetingServers.run(cluster, "n2", PartitionScripts.readCounters());
     assertEquals(1, matching(evidence, "n1 to n2: [1-9]\\d* packets dropped"));
     assertTrue(evidence.toString().contains("n2 to n1"), "the way back is proven open");
     assertEquals(1, counts.lines().filter(line -> line.endsWith("-j DROP")).count());
@@ -143,7 +144,8 @@ class ContainersTest {
     Evidence evidence = cluster.network().drop(N1_ALONE.in(Grudge.Manner.REJECT));
 
     String refused =
-        cluster.run(
+        GreetingServers.run(
+            cluster,
             "n1",
             "timeout 5 bash -c '</dev/tcp/n2/%d' 2>&1 || true".formatted(GreetingServers.PORT));
     assertTrue(refused.contains("refused"), "told, not left waiting: " + refused);
@@ -179,7 +181,7 @@ class ContainersTest {
     assertEquals("n2", others);
     assertEquals(1, matching(evidence, "n2 to clients: [1-9]\\d* packets dropped"));
     assertEquals(1, matching(healed, "[1-9]\\d* packets from .* to clients dropped"));
-    assertFalse(cluster.run("n2", "iptables -w -S").contains("MINOS"));
+    assertFalse(GreetingServers.run(cluster, "n2", "iptables -w -S").contains("MINOS"));
   }
 
   @Test
@@ -198,7 +200,8 @@ class ContainersTest {
 
   private static boolean isHooked(boolean wanted) {
     try {
-      return cluster.run("n2", "iptables -w -S INPUT").contains("MINOS-IN") == wanted;
+      return GreetingServers.run(cluster, "n2", "iptables -w -S INPUT").contains("MINOS-IN")
+          == wanted;
     } catch (FaultNotInjected e) {
       return false;
     }
@@ -216,12 +219,14 @@ class ContainersTest {
 
   @Test
   void heals_what_it_cut_and_nothing_else() throws FaultNotInjected {
-    cluster.run("n3", "iptables -w -A INPUT -s 192.0.2.77 -j DROP");
+    GreetingServers.run(cluster, "n3", "iptables -w -A INPUT -s 192.0.2.77 -j DROP");
     cluster.network().drop(N1_ALONE);
 
     Evidence evidence = cluster.network().heal();
 
-    String left = cluster.run("n3", "iptables -w -S; iptables -w -D INPUT -s 192.0.2.77 -j DROP");
+    String left =
+        GreetingServers.run(
+            cluster, "n3", "iptables -w -S; iptables -w -D INPUT -s 192.0.2.77 -j DROP");
     assertTrue(left.contains("-A INPUT -s 192.0.2.77/32 -j DROP"), left);
     assertFalse(left.contains("MINOS"), left);
     assertEquals("n2", hear("n1", "n2", PATIENT));
@@ -230,12 +235,12 @@ class ContainersTest {
 
   @Test
   void says_so_when_a_cut_does_not_hold() throws FaultNotInjected {
-    cluster.run("n1", "iptables -w -A OUTPUT -p udp -j DROP");
+    GreetingServers.run(cluster, "n1", "iptables -w -A OUTPUT -p udp -j DROP");
 
     FaultNotInjected failure =
         assertThrows(FaultNotInjected.class, () -> cluster.network().drop(N1_ALONE));
 
-    cluster.run("n1", "iptables -w -D OUTPUT -p udp -j DROP");
+    GreetingServers.run(cluster, "n1", "iptables -w -D OUTPUT -p udp -j DROP");
     assertTrue(String.valueOf(failure.getMessage()).contains("n1 to n2: no packet arrived"));
   }
 
@@ -249,7 +254,7 @@ class ContainersTest {
   @Test
   void keeps_address_and_disk_through_kill_and_start() throws FaultNotInjected {
     Node n1 = node("n1");
-    String addressBefore = cluster.run("n1", "hostname -I; hostname");
+    String addressBefore = GreetingServers.run(cluster, "n1", "hostname -I; hostname");
     long startsBefore = starts("n1");
 
     n1.kill();
@@ -261,7 +266,7 @@ class ContainersTest {
     assertEquals(State.GONE, killed);
     assertEquals("", whileDown);
     assertEquals(State.RUNNING, n1.state());
-    assertEquals(addressBefore, cluster.run("n1", "hostname -I; hostname"));
+    assertEquals(addressBefore, GreetingServers.run(cluster, "n1", "hostname -I; hostname"));
     assertEquals(startsBefore + 1, starts("n1"));
   }
 
@@ -273,7 +278,9 @@ class ContainersTest {
 
     assertEquals(State.PAUSED, n2.state());
     assertEquals("", GreetingServers.ask(cluster, "n2"));
-    assertTrue(cluster.run("n2", "grep State /proc/1/status").contains("T"), "exec still works");
+    assertTrue(
+        GreetingServers.run(cluster, "n2", "grep State /proc/1/status").contains("T"),
+        "exec still works");
     n2.resume();
     assertEquals(State.RUNNING, n2.state());
     assertEquals("n2", GreetingServers.ask(cluster, "n2", Duration.ofSeconds(8)));
@@ -337,8 +344,7 @@ class ContainersTest {
   void cuts_through_the_engine_where_it_may_not_enter() throws ClusterFailed, FaultNotInjected {
     ContainerSpec spec = GreetingServers.spec("exec-test", false, "n1", "n2", "n3");
     try (Containers remote =
-        Containers.start(
-            engine, new NodeShell(engine, false), spec, new RealTime(), StartProgress.NONE)) {
+        GreetingServers.start(engine, new NodeShell(engine, false), spec, new RealTime())) {
       Evidence dropped = remote.network().drop(N1_ALONE);
       Evidence healed = remote.network().heal();
 
@@ -373,13 +379,13 @@ class ContainersTest {
   }
 
   private static long starts(String node) throws FaultNotInjected {
-    return cluster.run(node, "cat /data/starts").lines().count();
+    return GreetingServers.run(cluster, node, "cat /data/starts").lines().count();
   }
 
   /** What one node hears from another over TCP within some seconds; nothing if it hears nothing. */
   private static String hear(String from, String to, double seconds) throws FaultNotInjected {
-    return cluster
-        .run(
+    return GreetingServers.run(
+            cluster,
             from,
             "timeout %s bash -c 'read -r line </dev/tcp/%s/%d && echo $line' 2>/dev/null || true"
                 .formatted(seconds, to, GreetingServers.PORT))

@@ -79,7 +79,7 @@ class ExitWatchTest {
     List<ContainerSpec.NodeSpec> nodes =
         IntStream.range(0, scripts.length)
             .mapToObj(i ->
-                new ContainerSpec.NodeSpec(
+                GreetingServers.node(
                     "n" + (i + 1),
                     List.of("/bin/bash", "-c", "sleep 1; " + scripts[i]),
                     Map.of(),
@@ -87,14 +87,14 @@ class ExitWatchTest {
                     "/data",
                     List.of()))
             .toList();
-    return Containers.start(
+    return GreetingServers.start(
         engine, new ContainerSpec("exit-test", Images.BASE, nodes, false), time);
   }
 
   /** Whether a server runs that has announced its last start. */
   private static boolean hasRestarted(Containers cluster, String node) {
     try {
-      return cluster.run(node, "cat /last 2> /dev/null || true").contains("last");
+      return GreetingServers.run(cluster, node, "cat /last 2> /dev/null || true").contains("last");
     } catch (FaultNotInjected e) {
       return false; // it is down
     }

@@ -9,7 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import minos.cluster.ClusterFailed;
+import minos.cluster.FaultNotInjected;
+import minos.cluster.StartProgress;
+import minos.docker.node.ContainerLayout;
+import minos.docker.node.NodeShell;
+import minos.local.CommandResult;
 import minos.time.Polling;
+import minos.time.Time;
 
 /** A cluster of servers that say their name to whoever connects; perl is in every Debian image. */
 final class GreetingServers {
@@ -40,7 +47,7 @@ final class GreetingServers {
    * @param environment with {@code SAYS_TIME}, it says the time in seconds instead of its name
    */
   static ContainerSpec.NodeSpec node(String name, Map<String, String> environment) {
-    return new ContainerSpec.NodeSpec(
+    return node(
         name,
         List.of("perl", "-e", SERVER),
         environment,
@@ -78,5 +85,57 @@ final class GreetingServers {
     } catch (IOException e) {
       return "";
     }
+  }
+
+  static ContainerSpec.NodeSpec node(
+      String name,
+      List<String> command,
+      Map<String, String> environment,
+      List<Integer> ports,
+      String dataPath,
+      List<String> files) {
+    return new ContainerSpec.NodeSpec(
+        name,
+        command,
+        environment,
+        ports,
+        dataPath,
+        files,
+        (kind, file) -> false,
+        0,
+        ContainerSettings.NONE);
+  }
+
+  static ContainerSpec.NodeSpec with(
+      ContainerSpec.NodeSpec node, int diskMegabytes, ContainerSettings settings) {
+    return new ContainerSpec.NodeSpec(
+        node.name(),
+        node.command(),
+        node.environment(),
+        node.ports(),
+        node.dataPath(),
+        node.files(),
+        node.layout(),
+        diskMegabytes,
+        settings);
+  }
+
+  static Containers start(Engine engine, ContainerSpec spec, Time time) throws ClusterFailed {
+    return start(engine, new NodeShell(engine), spec, time);
+  }
+
+  static Containers start(Engine engine, NodeShell shell, ContainerSpec spec, Time time)
+      throws ClusterFailed {
+    return Containers.create(engine, shell, ContainerLayout.of(spec), time)
+        .startAll(StartProgress.NONE);
+  }
+
+  /** Runs a bash script in a running node and returns its output. */
+  static String run(Containers cluster, String node, String script) throws FaultNotInjected {
+    CommandResult result = cluster.node(node).host().run(script);
+    if (!result.succeeded()) {
+      throw new FaultNotInjected(node + ": " + result.failureMessage());
+    }
+    return result.output();
   }
 }

@@ -8,7 +8,8 @@ final class KilledMinos {
   private KilledMinos() {}
 
   public static void main(String[] args) throws ClusterFailed, InterruptedException {
-    Containers.start(Engine.connect(), GreetingServers.spec(args[0], false, "n1"), new RealTime());
+    GreetingServers.start(
+        Engine.connect(), GreetingServers.spec(args[0], false, "n1"), new RealTime());
     System.out.println("up");
     Thread.currentThread().join();
   }

@@ -88,7 +88,8 @@ class LeftoverRemoverTest {
   @Test
   void stays_when_the_user_keeps_it_and_can_be_removed_as_told() throws Exception {
     Containers kept =
-        Containers.start(engine, GreetingServers.spec("keep-test", true, "n1"), new RealTime());
+        GreetingServers.start(
+            engine, GreetingServers.spec("keep-test", true, "n1"), new RealTime());
 
     kept.close();
 

@@ -45,16 +45,18 @@ class LoopDiskTest {
     assumeTrue(LoopDisk.unsupportedReason().isEmpty(), LoopDisk.unsupportedReason()::toString);
     engine = Engine.connect();
     ContainerSpec.NodeSpec spec =
-        new ContainerSpec.NodeSpec(
+        GreetingServers.with(
+            GreetingServers.node(
                 "n1",
                 List.of("/bin/bash", "-c", "echo up; sleep 1000"),
                 Map.of(),
                 List.of(),
                 "/data",
-                List.of())
-            .onOwnDisk(64);
+                List.of()),
+            64,
+            ContainerSettings.NONE);
     cluster =
-        Containers.start(
+        GreetingServers.start(
             engine, new ContainerSpec(RUN, Images.BASE, List.of(spec), false), new RealTime());
     node = (ContainerNode) cluster.nodes().getFirst();
   }

@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import minos.cluster.Capability;
 import minos.cluster.Client;
-import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.CustomFaults;
 import minos.cluster.FaultBounds;
@@ -29,8 +28,8 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.capability.HasFiles;
 import minos.history.Op;
 import minos.host.cluster.ClusterReadiness;
+import minos.host.cluster.ServerCluster;
 import minos.host.cluster.Servers;
-import minos.host.cluster.StoreAdapter;
 import minos.process.ClientPrograms;
 import minos.store.client.AnswerGuard;
 import minos.store.client.ClientProgramPool;
@@ -48,8 +47,8 @@ import minos.store.world.StoreWorld;
 import minos.time.Polling;
 import minos.time.Time;
 
-/** Connects a run to the servers of a store defined by a YAML description, wherever they run. */
-public final class DescribedStoreAdapter implements StoreAdapter {
+/** The cluster of a store defined by a YAML description, wherever its servers run. */
+public class DescribedStoreAdapter extends ServerCluster {
   /** The maximum time to send requests while clock faults are verified. */
   private static final Duration CLOCK_PROOF_TIMEOUT = Duration.ofMinutes(1);
 
@@ -85,16 +84,18 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private volatile Optional<MaintenanceWatch> maintenance = Optional.empty();
 
   /**
-   * Creates the adapter for prepared servers.
+   * Creates the cluster from prepared servers.
    *
    * @param programs runs the client program, if the store has one
    */
+  @SuppressWarnings("this-escape") // the parts call back only once the servers are started
   public DescribedStoreAdapter(
       Setup setup,
       StoreWorld.PreparedServers prepared,
       Optional<ClientPrograms> programs,
       RunKeys keys,
       Time time) {
+    super(prepared.servers());
     this.keys = keys;
     this.programs = programs;
     this.placeholders = prepared.placeholders();
@@ -152,21 +153,21 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Roles roles() {
-    return roles;
+    return roles.orSingleRole(setup.nodes());
   }
 
   @Override
-  public void startServers(ClusterReadiness readiness) throws ClusterFailed {
+  protected void startServers(ClusterReadiness readiness) throws ClusterFailed {
     new ClusterStart(probe, shell, readiness, setup.progress()).run(setup.workload());
   }
 
   @Override
-  public boolean isReady() {
+  protected boolean isReady() {
     return firstLeader.isOver();
   }
 
   @Override
-  public String whyNotReady() {
+  protected String whyNotReady() {
     return firstLeader.describe();
   }
 
@@ -180,7 +181,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    * requests meanwhile, since some servers read their clocks only to handle a request.
    */
   @Override
-  public Map<Capability, String> lacks() {
+  protected Map<Capability, String> prepareFaults() {
     if (!setup.needsAny(Capability.CLOCK_WALL, Capability.CLOCK_RATE)) {
       return Map.of();
     }
@@ -209,7 +210,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public Optional<Members> members(Cluster cluster) {
+  public Optional<Members> members() {
     return members;
   }
 
@@ -258,20 +259,21 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public void collectClientOutput(Path folder) throws IOException {
+  public void collectLogs(Path folder) throws IOException {
+    super.collectLogs(folder);
     if (programs.isPresent()) {
       programs.get().copyOutput(folder);
     }
   }
 
   @Override
-  public Duration startLimit() {
+  public Duration startTimeout() {
     return Collections.max(
         store.roles().stream().map(role -> role.server().startTimeout()).toList());
   }
 
   @Override
-  public boolean restarts(String node) {
+  protected boolean restarts(String node) {
     return store.roleOf(node).autoRestarts(node);
   }
 
@@ -282,7 +284,9 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Map<String, String> description() {
-    return Map.of("store", store.source().text());
+    Map<String, String> description = super.description();
+    description.put("store", store.source().text());
+    return description;
   }
 
   @Override
@@ -353,7 +357,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   @Override
-  public void close() {
+  protected void disconnect() {
     // With --keep, a cluster that Minos has started keeps its faults.
     if (store.attachment().isPresent() || !setup.keep()) {
       faultInjector.healRemaining();

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
 import minos.host.ServerFile;
 import minos.local.Folders;
@@ -75,12 +74,13 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * Returns the container's settings, with local files mounted read-only.
+   * Returns the local files to mount read-only, by their paths in the container.
    *
    * @param dataFolders the folders that get empty volumes
    * @param copiedFiles the files that are copied into the container instead of being mounted
    */
-  public ContainerSettings settings(List<String> dataFolders, List<ServerFile> copiedFiles) {
+  public Map<String, String> readOnlyMounts(
+      List<String> dataFolders, List<ServerFile> copiedFiles) {
     Map<String, String> readOnly = new LinkedHashMap<>();
     for (ComposeService.Mount mount : bindMountsExcept(dataFolders)) {
       boolean hasCopiedFile =
@@ -89,13 +89,7 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
         readOnly.put(mount.target(), mount.source());
       }
     }
-    return new ContainerSettings(
-        /* settableClocks= */ false,
-        service.network().hostNames(),
-        readOnly,
-        service.program().user().orElse(""),
-        service.program().workingFolder().orElse(""),
-        /* image= */ "");
+    return readOnly;
   }
 
   /**

@@ -2,7 +2,6 @@ package minos.store.description;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
@@ -71,7 +70,6 @@ public record StoreImage(String name, Optional<ImageBuild> build, String locatio
                     engine,
                     name,
                     build.get(),
-                    /* labels= */ Map.of(),
                     Images.steps(name, progress, line -> LOG.info("{}", line))));
       } else {
         ImagePuller.pullIfMissing(engine, name, progress);

@@ -17,7 +17,6 @@ import minos.docker.Containers;
 import minos.docker.Engine;
 import minos.docker.EngineFaultLimits;
 import minos.docker.Kernel;
-import minos.docker.engine.VolumeAccessCheck;
 import minos.docker.image.ToolsImage;
 import minos.host.clock.VdsoClock;
 import minos.log.MinosLog;
@@ -64,11 +63,11 @@ public final class ContainerWorld implements StoreWorld {
     EngineFaultLimits.markUnavailable(
         missing,
         whyNoClockLibrary.flatMap(why ->
-            VolumeAccessCheck.whyUnsupported()
+            EngineFaultLimits.volumeObstacle()
                 .or(VdsoClock::whyUnsupported)
                 .map(vdsoObstacle -> why + "; " + vdsoObstacle)),
         Capability.CLOCK_WALL);
-    Optional<String> diskObstacle = Containers.diskObstacle();
+    Optional<String> diskObstacle = EngineFaultLimits.diskObstacle();
     EngineFaultLimits.markUnavailable(
         missing,
         diskObstacle,

@@ -20,7 +20,6 @@ import minos.cluster.SystemUnderTest.Setup;
 import minos.cluster.World;
 import minos.docker.ContainerSettings;
 import minos.docker.ContainerSpec.NodeSpec;
-import minos.docker.node.ContainerLayout;
 import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
@@ -100,8 +99,7 @@ public final class PodWorld implements StoreWorld {
     List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
       StoreVersion initialVersion = effectiveStore.roleOf(node).initialVersion(node);
-      podSpecs.add(
-          podSpec(specs.container(node, initialVersion, /* addresses= */ Map.of()).spec()));
+      podSpecs.add(podSpec(specs.container(node, initialVersion, /* addresses= */ Map.of())));
     }
     Pods pods = Pods.create(podSpecs, launcher, time, setup.progress());
     if (effectiveStore.roles().stream().anyMatch(PodWorld::versionsDifferInImage)) {
@@ -147,9 +145,7 @@ public final class PodWorld implements StoreWorld {
         settings.workingFolder());
   }
 
-  private static ServerLaunch serverLaunch(ContainerLayout.Container container)
-      throws FaultNotInjected {
-    NodeSpec spec = container.spec();
+  private static ServerLaunch serverLaunch(NodeSpec spec) throws FaultNotInjected {
     List<ServerFile> files = new ArrayList<>();
     Map<String, String> readOnlyMounts = spec.settings().readOnly();
     for (Map.Entry<String, String> mount : readOnlyMounts.entrySet()) {
@@ -157,7 +153,7 @@ public final class PodWorld implements StoreWorld {
           mountedFiles(
               /* source= */ Path.of(mount.getValue()), /* target= */ Path.of(mount.getKey())));
     }
-    files.addAll(container.files());
+    files.addAll(spec.settings().copiedFiles());
     return new ServerLaunch(
         /* prelude= */ "",
         spec.command(),
@@ -165,7 +161,7 @@ public final class PodWorld implements StoreWorld {
         files,
         Path.of(spec.dataPath()),
         spec.files().stream().map(FileGlob::new).toList(),
-        /* fileKindMatcher= */ spec.layout()::is);
+        spec.layout());
   }
 
   /** The files that a compose file mounts from this machine; a pod gets copies. */

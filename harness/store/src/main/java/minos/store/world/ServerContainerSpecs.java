@@ -14,6 +14,7 @@ import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.Containers;
 import minos.docker.image.ImageDefaults;
+import minos.docker.image.ImageProgram;
 import minos.docker.node.ContainerLayout;
 import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
@@ -47,8 +48,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             setup.run(),
             images.image(firstNode, initialVersion(firstNode)).name(),
             setup.nodes().stream()
-                .map(
-                    node -> container(node, initialVersion(node), /* addresses= */ Map.of()).spec())
+                .map(node -> container(node, initialVersion(node), /* addresses= */ Map.of()))
                 .toList(),
             setup.keep(),
             /* hasTools= */ false),
@@ -78,8 +78,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /** The container for a node in one version. */
-  ContainerLayout.Container container(
-      String node, StoreVersion version, Map<String, String> addresses) {
+  NodeSpec container(String node, StoreVersion version, Map<String, String> addresses) {
     ImageDefaults image = images.defaultsOf(node, version);
     ServerDescription description = version.server();
     ServerLocation location = location(node, version, addresses);
@@ -101,17 +100,12 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
         .files()
         .templates()
         .forEach(it -> files.add(it.file(location.dataFolder(), values)));
-    ContainerSettings settings =
-        composeContainer
-            .map(it -> it.settings(dataPaths, files))
-            .orElse(ContainerSettings.NONE)
-            .withMoreData(dataPaths.subList(1, dataPaths.size()))
-            .withImage(images.image(node, version).name());
+
     // Do not intercept system calls with --keep: the servers would outlive Minos, and their writes
     // would then fail.
     boolean interceptsSystemCalls =
         needsFaultSupport(node, Capability.SYSTEM_CALLS) && !setup.keep();
-    settings = interceptsSystemCalls ? settings.withWatchedCalls() : settings;
+
     boolean hasOwnDisk =
         interceptsSystemCalls
             || needsFaultSupport(
@@ -120,22 +114,40 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
                 Capability.TORN_WRITES,
                 Capability.DISK_TROUBLE,
                 Capability.DISK_SLOW);
-    NodeSpec container =
-        new NodeSpec(
-            node,
-            description.withPrepareScript(
-                command(composeContainer, image, description, values), values, hasOwnDisk),
-            environment,
-            List.copyOf(location.ports().values()),
-            location.dataFolder().toString(),
-            description.logs(location).stream().map(FileGlob::text).toList(),
-            description.files().kindMatcher(location)::test,
-            hasOwnDisk ? DISK_MEGABYTES : 0);
+    return new NodeSpec(
+        node,
+        description.withPrepareScript(
+            command(composeContainer, image, description, values), values, hasOwnDisk),
+        environment,
+        List.copyOf(location.ports().values()),
+        location.dataFolder().toString(),
+        description.logs(location).stream().map(FileGlob::text).toList(),
+        description.files().kindMatcher(location),
+        hasOwnDisk ? DISK_MEGABYTES : 0,
+        settings(node, version, interceptsSystemCalls, files));
+  }
+
+  private ContainerSettings settings(
+      String node, StoreVersion version, boolean interceptsSystemCalls, List<ServerFile> files) {
+    String imageName = images.image(node, version).name();
+    ImageDefaults image = images.defaultsOf(node, version);
+    List<String> dataPaths = dataFolders(node, image);
+    Optional<ComposeService> service = service(node);
     boolean loadsFaketime =
         needsFaultSupport(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
-            && whyNoClockFaults(images.image(node, version).name(), description).isEmpty();
-    return new ContainerLayout.Container(
-        container.with(loadsFaketime ? settings.withClocks() : settings), files);
+            && whyNoClockFaults(imageName, version.server()).isEmpty();
+    return new ContainerSettings(
+        loadsFaketime,
+        interceptsSystemCalls,
+        service.map(it -> it.network().hostNames()).orElse(List.of()),
+        service
+            .map(it -> new ComposeContainer(it, image).readOnlyMounts(dataPaths, files))
+            .orElse(Map.of()),
+        files,
+        service.flatMap(it -> it.program().user()).orElse(""),
+        service.flatMap(it -> it.program().workingFolder()).orElse(""),
+        imageName,
+        dataPaths.subList(1, dataPaths.size()));
   }
 
   private boolean needsFaultSupport(String node, Capability... capabilities) {
@@ -196,7 +208,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   private static Optional<String> whyNoClockFaults(String image, ServerDescription server) {
-    return Containers.clockObstacle(
+    return ImageProgram.whyNoClockFaults(
         image, server.program().command().stream().map(TextTemplate::text).toList());
   }
 

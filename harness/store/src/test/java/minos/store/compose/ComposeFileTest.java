@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import minos.docker.ContainerSettings;
 import minos.docker.image.ImageDefaults;
 import minos.host.ServerFile;
 import minos.yaml.MalformedYamlException;
@@ -156,11 +155,10 @@ class ComposeFileTest {
     ComposeContainer container =
         container("volumes: ['./store.conf:/etc/store.conf', 'logs:/logs', 'data:/var/lib/store']");
 
-    ContainerSettings settings = container.settings(container.volumes(), List.of());
+    Map<String, String> readOnly = container.readOnlyMounts(container.volumes(), List.of());
 
     assertEquals(List.of("/logs", "/var/lib/store", "/usual"), container.volumes());
-    assertEquals(
-        Map.of("/etc/store.conf", folder.resolve("store.conf").toString()), settings.readOnly());
+    assertEquals(Map.of("/etc/store.conf", folder.resolve("store.conf").toString()), readOnly);
   }
 
   @Test
@@ -168,7 +166,7 @@ class ComposeFileTest {
     ComposeContainer container = container("volumes: ['./data:/var/lib/store']");
 
     assertEquals(List.of("/var/lib/store", "/usual"), container.volumes());
-    assertEquals(Map.of(), container.settings(container.volumes(), List.of()).readOnly());
+    assertEquals(Map.of(), container.readOnlyMounts(container.volumes(), List.of()));
   }
 
   @Test
@@ -263,7 +261,7 @@ class ComposeFileTest {
 
     assertEquals(
         List.of(Path.of("/etc/store.conf")), copies.stream().map(ServerFile::path).toList());
-    assertEquals(Set.of("/etc/env"), container.settings(List.of(), copies).readOnly().keySet());
+    assertEquals(Set.of("/etc/env"), container.readOnlyMounts(List.of(), copies).keySet());
   }
 
   @Test

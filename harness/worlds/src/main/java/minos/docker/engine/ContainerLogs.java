@@ -40,7 +40,7 @@ public final class ContainerLogs {
   /** A container's stdout and stderr; empty if the container is removed or being removed. */
   public static String readAll(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    copyOutput(engine, container, /* withTimes= */ false, text::writeBytes);
+    copyOutput(engine.client().logContainerCmd(container).withTailAll(), text::writeBytes);
     return text.toString(StandardCharsets.UTF_8);
   }
 
@@ -49,8 +49,7 @@ public final class ContainerLogs {
    * not block.
    */
   public static void follow(Engine engine, String container, Consumer<String> listener) {
-    String startedAt =
-        engine.client().inspectContainerCmd(container).exec().getState().getStartedAt();
+    String startedAt = engine.inspect(container).getState().getStartedAt();
     LineSplitter lines = new LineSplitter(listener);
     LogContainerCmd logs =
         engine
@@ -101,7 +100,7 @@ public final class ContainerLogs {
     List<TimedFrame> frames = new ArrayList<>();
     copyOutput(
         engine.client().logContainerCmd(container).withTimestamps(true).withTail(lines),
-        frame -> frames.add(new TimedFrame(frame)));
+        frame -> frames.add(TimedFrame.parse(frame)));
     return frames;
   }
 
@@ -124,7 +123,9 @@ public final class ContainerLogs {
       throws IOException {
     try (TimedLog log = new TimedLog(folder.resolve("container.log"))) {
       for (String container : containers) {
-        copyOutput(engine, container, /* withTimes= */ true, log::add);
+        copyOutput(
+            engine.client().logContainerCmd(container).withTimestamps(true).withTailAll(),
+            log::add);
       }
     }
     for (String pattern : filePatterns) {
@@ -147,7 +148,7 @@ public final class ContainerLogs {
     }
 
     void add(byte[] payload) {
-      TimedFrame frame = new TimedFrame(payload);
+      TimedFrame frame = TimedFrame.parse(payload);
       try {
         log.write(frame.output());
         bytesWritten += frame.output().length;
@@ -170,12 +171,6 @@ public final class ContainerLogs {
    * Copies stdout and stderr in the order in which the engine received them; nothing if the
    * container is being removed.
    */
-  private static void copyOutput(
-      Engine engine, String container, boolean withTimes, Consumer<byte[]> sink) {
-    copyOutput(
-        engine.client().logContainerCmd(container).withTimestamps(withTimes).withTailAll(), sink);
-  }
-
   private static void copyOutput(LogContainerCmd logs, Consumer<byte[]> sink) {
     try {
       logs.withStdOut(true).withStdErr(true).exec(payloadsTo(sink)).awaitCompletion();
@@ -219,35 +214,19 @@ public final class ContainerLogs {
   }
 
   /** A frame of a container's log, such as {@code 2026-01-31T12:00:00.123456789Z listening}. */
-  private static final class TimedFrame {
-    private final Optional<Instant> receivedAt;
-    private final byte[] output;
-
-    TimedFrame(byte[] payload) {
-      int spaceIndex = 0;
-      while (spaceIndex < payload.length && payload[spaceIndex] != ' ') {
-        spaceIndex++;
-      }
-      receivedAt = parseTime(new String(payload, 0, spaceIndex, StandardCharsets.US_ASCII));
-      int outputStart = receivedAt.isPresent() ? Math.min(spaceIndex + 1, payload.length) : 0;
-      output = Arrays.copyOfRange(payload, outputStart, payload.length);
-    }
-
-    private static Optional<Instant> parseTime(String firstWord) {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record TimedFrame(Optional<Instant> receivedAt, byte[] output) {
+    static TimedFrame parse(byte[] payload) {
+      String text = new String(payload, StandardCharsets.ISO_8859_1);
+      String firstWord = text.split(" ", 2)[0];
       try {
-        return Optional.of(Instant.parse(firstWord));
+        int outputStart = Math.min(firstWord.length() + 1, payload.length);
+        return new TimedFrame(
+            Optional.of(Instant.parse(firstWord)),
+            Arrays.copyOfRange(payload, outputStart, payload.length));
       } catch (DateTimeParseException e) {
-        return Optional.empty();
+        return new TimedFrame(/* receivedAt= */ Optional.empty(), payload);
       }
-    }
-
-    /** When the engine received the output; empty if the frame has no timestamp. */
-    Optional<Instant> receivedAt() {
-      return receivedAt;
-    }
-
-    byte[] output() {
-      return output;
     }
   }
 }

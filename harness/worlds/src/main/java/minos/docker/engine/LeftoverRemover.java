@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Network;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
-  private static final String OWN_LABEL_FILTER = DockerLabels.MINOS + "=1";
+  private static final List<String> OWN_LABEL = List.of(DockerLabels.MINOS + "=1");
 
   private LeftoverRemover() {}
 
@@ -149,52 +151,32 @@ public final class LeftoverRemover {
 
   private static List<Leftover> findByLabels(
       Engine engine, Predicate<Map<String, String>> labelFilter) throws ClusterFailed {
-    List<Leftover> leftovers = new ArrayList<>();
+    DockerClient client = engine.client();
+    List<Labelled> objects = new ArrayList<>();
     try {
-      for (Container container :
-          engine
-              .client()
-              .listContainersCmd()
-              .withShowAll(true)
-              .withLabelFilter(List.of(OWN_LABEL_FILTER))
-              .exec()) {
-        String name = container.getNames()[0].replaceFirst("^/", "");
-        addIfMatching(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
+      for (Container it :
+          client.listContainersCmd().withShowAll(true).withLabelFilter(OWN_LABEL).exec()) {
+        objects.add(
+            new Labelled(Kind.CONTAINER, it.getNames()[0].replaceFirst("^/", ""), it.getLabels()));
       }
-      var volumes =
-          engine
-              .client()
-              .listVolumesCmd()
-              .withFilter("label", List.of(OWN_LABEL_FILTER))
-              .exec()
-              .getVolumes();
+      var volumes = client.listVolumesCmd().withFilter("label", OWN_LABEL).exec().getVolumes();
       if (volumes != null) {
-        volumes.forEach(volume ->
-            addIfMatching(
-                leftovers, labelFilter, Kind.VOLUME, volume.getName(), volume.getLabels()));
+        volumes.forEach(it -> objects.add(new Labelled(Kind.VOLUME, it.getName(), it.getLabels())));
       }
-      engine
-          .client()
-          .listNetworksCmd()
-          .withFilter("label", List.of(OWN_LABEL_FILTER))
-          .exec()
-          .forEach(network ->
-              addIfMatching(
-                  leftovers, labelFilter, Kind.NETWORK, network.getName(), network.getLabels()));
+      for (Network it : client.listNetworksCmd().withFilter("label", OWN_LABEL).exec()) {
+        objects.add(new Labelled(Kind.NETWORK, it.getName(), it.getLabels()));
+      }
     } catch (DockerException e) {
       throw new ClusterFailed("cannot list the containers of Docker: " + Engine.reason(e), e);
     }
-    return List.copyOf(leftovers);
+    List<Leftover> leftovers = new ArrayList<>();
+    for (Labelled it : objects) {
+      if (it.labels != null && labelFilter.test(it.labels)) {
+        leftovers.add(new Leftover(it.kind, it.name, it.labels.getOrDefault(DockerLabels.RUN, "")));
+      }
+    }
+    return leftovers;
   }
 
-  private static void addIfMatching(
-      List<Leftover> leftovers,
-      Predicate<Map<String, String>> labelFilter,
-      Kind kind,
-      String name,
-      @Nullable Map<String, String> labels) {
-    if (labels != null && labelFilter.test(labels)) {
-      leftovers.add(new Leftover(kind, name, labels.getOrDefault(DockerLabels.RUN, "")));
-    }
-  }
+  private record Labelled(Kind kind, String name, @Nullable Map<String, String> labels) {}
 }

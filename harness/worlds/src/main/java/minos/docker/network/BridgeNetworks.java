@@ -2,7 +2,6 @@ package minos.docker.network;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network;
-import com.github.dockerjava.api.model.NetworkSettings;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Collection;
@@ -89,11 +88,6 @@ public final class BridgeNetworks {
                         .withSubnet(subnet.toString())
                         .withGateway(subnet.gateway())))
         .exec();
-  }
-
-  /** The networks of a container, and the ports that it publishes. */
-  public static NetworkSettings settingsOf(Engine engine, String container) {
-    return engine.client().inspectContainerCmd(container).exec().getNetworkSettings();
   }
 
   private static List<Subnet> usedSubnets(Engine engine) throws ClusterFailed {

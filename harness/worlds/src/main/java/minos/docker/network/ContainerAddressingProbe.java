@@ -150,7 +150,7 @@ public final class ContainerAddressingProbe {
   private ContainerReachability firstWorkingRoute(List<String> hosts, String container)
       throws ClusterFailed {
     List<Route> routes = new ArrayList<>();
-    NetworkSettings settings = BridgeNetworks.settingsOf(engine, container);
+    NetworkSettings settings = engine.inspect(container).getNetworkSettings();
     ContainerNetwork network = settings.getNetworks().get(networkName);
     if (network != null && network.getIpAddress() != null) {
       routes.add(
@@ -201,7 +201,7 @@ public final class ContainerAddressingProbe {
       if (ownContainer.find()) {
         String containerId = ownContainer.group(1);
         List<String> gateways =
-            BridgeNetworks.settingsOf(engine, containerId).getNetworks().values().stream()
+            engine.inspect(containerId).getNetworkSettings().getNetworks().values().stream()
                 .map(network -> String.valueOf(network.getGateway()))
                 .filter(Subnet::isIpv4Address)
                 .toList();

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
 import minos.docker.Engine;
-import minos.docker.network.BridgeNetworks;
 import minos.docker.network.Subnet;
 import minos.host.Host;
 import minos.host.ServerFile;
@@ -64,7 +63,7 @@ record ContainerHost(
     if (isCreatedByMinos) {
       return Set.of();
     }
-    return BridgeNetworks.settingsOf(engine, server.id()).getNetworks().values().stream()
+    return engine.inspect(server.id()).getNetworkSettings().getNetworks().values().stream()
         .flatMap(network -> Stream.of(network.getIpAddress(), network.getGlobalIPv6Address()))
         .filter(ip -> ip != null && !ip.isEmpty())
         .collect(Collectors.toSet());
@@ -82,7 +81,7 @@ record ContainerHost(
 
   @Override
   public CommandResult runInServerEnv(Duration timeout, String... command) {
-    return ContainerCommand.run(engine, server.id(), timeout, command);
+    return shell.exec(server.id(), timeout, command);
   }
 
   @Override
@@ -103,7 +102,7 @@ record ContainerHost(
               Path.of(file),
               () -> text.getBytes(StandardCharsets.UTF_8),
               /* isExecutable= */ false);
-      new ContainerFiles(engine, tools.id()).put(content, folder, ContainerUser.ROOT);
+      new ContainerFiles(engine, tools.id()).put(content, folder, ContainerFiles.User.ROOT);
     } catch (IOException | RuntimeException e) {
       throw new FaultNotInjected(name + ": " + folder + "/" + file + ": " + e.getMessage(), e);
     }

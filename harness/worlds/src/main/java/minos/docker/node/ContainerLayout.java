@@ -2,14 +2,12 @@ package minos.docker.node;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import minos.docker.ContainerSpec;
 import minos.docker.ContainerSpec.NodeSpec;
 import minos.docker.network.Subnet;
-import minos.host.ServerFile;
 
 /**
  * Describes a cluster's containers, whose commands and files may depend on the nodes' addresses.
@@ -21,17 +19,11 @@ import minos.host.ServerFile;
 public record ContainerLayout(
     ContainerSpec spec,
     Map<String, String> fixedAddresses,
-    BiFunction<NodeSpec, Map<String, String>, Container> containerFactory) {
-
-  /** A container's spec and the files to copy into it. */
-  public record Container(NodeSpec spec, List<ServerFile> files) {}
+    BiFunction<NodeSpec, Map<String, String>, NodeSpec> containerFactory) {
 
   /** A layout that uses the node specs unchanged, with no fixed addresses. */
   public static ContainerLayout of(ContainerSpec spec) {
-    return new ContainerLayout(
-        spec,
-        /* fixedAddresses= */ Map.of(),
-        (node, addresses) -> new Container(node, /* files= */ List.of()));
+    return new ContainerLayout(spec, /* fixedAddresses= */ Map.of(), (node, addresses) -> node);
   }
 
   /** The address of each node by its name, in the order of the nodes. */

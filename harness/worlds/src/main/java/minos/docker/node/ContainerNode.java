@@ -38,8 +38,6 @@ public final class ContainerNode extends HostNode
   private final ContainerProcesses serverContainer;
 
   private volatile ContainerSpec.NodeSpec spec;
-
-  private volatile List<ServerFile> filesToCopy = List.of();
   private volatile boolean hasCopiedFiles;
   private final SavedAssertions assertions;
 
@@ -58,23 +56,19 @@ public final class ContainerNode extends HostNode
             () -> this.spec.environment(), file -> new ContainerFiles(engine, id()).read(file));
   }
 
-  /** Sets the files to copy into the container. */
-  public void setFiles(List<ServerFile> newFiles) {
-    filesToCopy = newFiles;
-  }
-
   /**
    * The first start copies all of the node's files over the image's files. Later starts restore
    * only files that a fault deleted.
    */
   @Override
   public synchronized void start() throws FaultNotInjected {
+    List<ServerFile> filesToCopy = spec.settings().copiedFiles();
     if (!filesToCopy.isEmpty() && state() == State.GONE) {
       ContainerFiles containerFiles = new ContainerFiles(engine, id());
       for (ServerFile file : filesToCopy) {
         try {
           if (!hasCopiedFiles || !containerFiles.exists(file.path())) {
-            containerFiles.put(file, /* folder= */ "/", ContainerUser.of(engine, id()));
+            containerFiles.put(file, /* folder= */ "/", containerFiles.user());
           }
         } catch (IOException | DockerException e) {
           throw new FaultNotInjected(

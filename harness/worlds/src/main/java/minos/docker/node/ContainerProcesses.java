@@ -106,7 +106,7 @@ final class ContainerProcesses implements ServerProcess {
   @Override
   public String program() throws FaultNotInjected {
     try {
-      return "image " + engine.client().inspectContainerCmd(id).exec().getConfig().getImage();
+      return "image " + engine.inspect(id).getConfig().getImage();
     } catch (RuntimeException e) {
       throw new FaultNotInjected(name + ": " + Engine.reason(e), e);
     }
@@ -122,9 +122,7 @@ final class ContainerProcesses implements ServerProcess {
   public OptionalLong exitNanos() {
     try {
       Instant exitTime =
-          Instant.parse(
-              String.valueOf(
-                  engine.client().inspectContainerCmd(id).exec().getState().getFinishedAt()));
+          Instant.parse(String.valueOf(engine.inspect(id).getState().getFinishedAt()));
       long nowNanos = RealTime.systemNanos();
       Duration sinceExit = Duration.between(exitTime, WallClock.now());
       return OptionalLong.of(nowNanos - sinceExit.toNanos());
@@ -178,7 +176,7 @@ final class ContainerProcesses implements ServerProcess {
 
   private long pidFromEngine() throws FaultNotInjected {
     try {
-      ContainerState state = engine.client().inspectContainerCmd(id).exec().getState();
+      ContainerState state = engine.inspect(id).getState();
       Long pid = Boolean.TRUE.equals(state.getRunning()) ? state.getPidLong() : null;
       return pid == null ? 0 : pid;
     } catch (NotFoundException e) {
@@ -201,8 +199,7 @@ final class ContainerProcesses implements ServerProcess {
 
   private Optional<Long> exitCode() {
     try {
-      return Optional.ofNullable(
-          engine.client().inspectContainerCmd(id).exec().getState().getExitCodeLong());
+      return Optional.ofNullable(engine.inspect(id).getState().getExitCodeLong());
     } catch (RuntimeException e) {
       return Optional.empty();
     }

@@ -89,13 +89,7 @@ public final class DockerObjectManager {
       return ParallelTasks.map(
           spec.nodes(),
           ClusterFailed.class,
-          nodeSpec -> {
-            ContainerLayout.Container container =
-                layout.containerFactory().apply(nodeSpec, addresses);
-            ContainerNode node = createNode(container.spec(), addresses);
-            node.setFiles(container.files());
-            return node;
-          });
+          node -> createNode(layout.containerFactory().apply(node, addresses), addresses));
     } catch (DockerException e) {
       throw new ClusterFailed(EngineErrorExplainer.explain(Engine.reason(e)), e);
     }
@@ -196,7 +190,7 @@ public final class DockerObjectManager {
    */
   public void replaceContainer(ContainerNode node, NodeSpec newSpec) throws ClusterFailed {
     try {
-      InspectContainerResponse previous = engine.client().inspectContainerCmd(node.id()).exec();
+      InspectContainerResponse previous = engine.inspect(node.id());
       HostConfig hostConfig = Objects.requireNonNull(previous.getHostConfig());
       List<Bind> binds =
           Arrays.stream(hostConfig.getBinds())

@@ -51,7 +51,7 @@ public final class HostDataFolders {
   }
 
   private static Stream<Mount> mounts(Engine engine, ContainerNode node) {
-    List<Mount> mounts = engine.client().inspectContainerCmd(node.id()).exec().getMounts();
+    List<Mount> mounts = engine.inspect(node.id()).getMounts();
     return mounts == null ? Stream.empty() : mounts.stream();
   }
 
@@ -77,9 +77,7 @@ public final class HostDataFolders {
             foldersByPrefix.put(namePrefix, hostPath);
           });
       return new DataFolderFiles(
-          foldersByPrefix,
-          node.spec().layout()::is,
-          /* areLoopDisks= */ node.loopDisk().isPresent());
+          foldersByPrefix, node.spec().layout(), /* areLoopDisks= */ node.loopDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);
     }

@@ -19,7 +19,6 @@ import minos.cluster.FaultNotInjected;
 import minos.docker.Engine;
 import minos.docker.engine.DockerObjectRemover;
 import minos.docker.image.ToolsImage;
-import minos.docker.network.BridgeNetworks;
 import minos.docker.network.Subnet;
 
 /**
@@ -184,6 +183,6 @@ public final class IpAddressPreserver {
   }
 
   private Map<String, ContainerNetwork> networks(String container) {
-    return BridgeNetworks.settingsOf(engine, container).getNetworks();
+    return engine.inspect(container).getNetworkSettings().getNetworks();
   }
 }

@@ -14,8 +14,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
-import minos.cluster.capability.HasResources;
-import minos.cluster.capability.HasSaboteur;
+import minos.docker.ContainerSettings;
 import minos.docker.ContainerSpec;
 import minos.docker.Engine;
 import minos.docker.engine.DockerLabels;
@@ -88,6 +87,8 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
     String name = container.getLabels().getOrDefault(DockerLabels.NODE, "");
     Optional<String> sidecarId =
         Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK_SIDECAR));
+    boolean hasOwnDisk = container.getLabels().containsKey(DockerLabels.HAS_LOOP_DISK);
+    // Any positive size marks the node as having a disk; healing does not need the real size.
     ContainerSpec.NodeSpec spec =
         new ContainerSpec.NodeSpec(
             name,
@@ -95,13 +96,14 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
             /* environment= */ Map.of(),
             /* ports= */ List.of(),
             /* dataPath= */ "",
-            /* files= */ List.of());
-    boolean hasOwnDisk = container.getLabels().containsKey(DockerLabels.HAS_LOOP_DISK);
+            /* files= */ List.of(),
+            /* layout= */ (kind, file) -> false,
+            /* diskMegabytes= */ hasOwnDisk ? 1 : 0,
+            ContainerSettings.NONE);
     ContainerHost host =
         ContainerHost.of(
             engine, new NodeShell(engine), name, /* address= */ "", container.getId(), sidecarId);
-    // Any positive size marks the node as having a disk; healing does not need the real size.
-    return new ContainerNode(engine, host, hasOwnDisk ? spec.onOwnDisk(/* megabytes= */ 1) : spec);
+    return new ContainerNode(engine, host, spec);
   }
 
   private String healNode(ContainerNode node) throws FaultNotInjected {
@@ -114,15 +116,14 @@ public record KeptClusterHealer(Engine engine, BrokenOff abandoned) {
       }
       ServerClocks.resetForNextStart(node);
     }
-    node.require(HasResources.class).resources().limitCpu(FULL_CPU_SHARE);
-    node.require(HasResources.class).resources().limitMemory(NO_MEMORY_LIMIT);
+    node.resources().limitCpu(FULL_CPU_SHARE);
+    node.resources().limitMemory(NO_MEMORY_LIMIT);
     node.resume();
     node.start();
     String stateChange = node.name() + " was " + before + ", is " + node.state();
     if (node.spec().diskMegabytes() > 0) {
       node.enableDiskFaults();
-      Saboteur.Report ignored =
-          node.require(HasSaboteur.class).saboteur().desist(); // ends all disk faults
+      Saboteur.Report ignored = node.saboteur().desist(); // ends all disk faults
     }
     HostNetwork.removeAllRules(node.host());
     return stateChange + ", all rules, queues and limits of Minos removed";

@@ -2,13 +2,16 @@ package minos.docker.node;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import minos.docker.Engine;
+import minos.docker.engine.ContainerLogs;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
 
@@ -19,6 +22,12 @@ import minos.local.LocalProgram;
 public final class NodeShell {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  /**
+   * The exit code of docker exec if the engine refuses the command, for example because the
+   * container is down.
+   */
+  private static final int EXIT_REFUSED = 125;
 
   private final Engine engine;
   private final boolean mayUseNsenter;
@@ -60,7 +69,7 @@ public final class NodeShell {
             .withArguments(Long.toString(pid), "bash", "-s")
             .withEnvironment("PATH", PATH)
             .run(TIMEOUT, script)
-        : ContainerCommand.run(engine, container, TIMEOUT, "bash", "-c", script);
+        : exec(container, TIMEOUT, "bash", "-c", script);
   }
 
   /** Whether a process id on this machine belongs to the container. */
@@ -90,6 +99,47 @@ public final class NodeShell {
           .awaitCompletion(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Runs a command with the tools of the image, as docker exec does, and waits for it to exit.
+   *
+   * @param container the container's id
+   * @return the command's exit code, with its output and errors
+   */
+  CommandResult exec(String container, Duration timeout, String... command) {
+    ByteArrayOutputStream outputBytes = new ByteArrayOutputStream();
+    try {
+      String execId =
+          engine
+              .client()
+              .execCreateCmd(container)
+              .withCmd(command)
+              .withAttachStdout(true)
+              .withAttachStderr(true)
+              .exec()
+              .getId();
+      boolean hasEnded;
+      try (var callback = ContainerLogs.payloadsTo(outputBytes::writeBytes)) {
+        hasEnded =
+            engine
+                .client()
+                .execStartCmd(execId)
+                .exec(callback)
+                .awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      }
+      Long reportedExitCode = engine.client().inspectExecCmd(execId).exec().getExitCodeLong();
+      int exitCode =
+          hasEnded && reportedExitCode != null
+              ? reportedExitCode.intValue()
+              : CommandResult.TIMED_OUT;
+      return new CommandResult(exitCode, outputBytes.toString(StandardCharsets.UTF_8));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new CommandResult(CommandResult.TIMED_OUT, "interrupted");
+    } catch (IOException | RuntimeException e) {
+      return new CommandResult(EXIT_REFUSED, Engine.reason(e));
     }
   }
 }

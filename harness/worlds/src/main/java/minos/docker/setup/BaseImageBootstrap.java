@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
+import minos.docker.ImageBuild;
 import minos.docker.Images;
 import minos.local.DebianMirror;
 import minos.local.LocalProgram;
@@ -108,8 +108,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
     if (!tar.runWithLog(COMMAND_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed("tar failed, see " + log);
     }
-    String id =
-        Images.build(engine, Images.BASE, context, /* labels= */ Map.of(), /* log= */ line -> {});
+    String id = Images.build(engine, Images.BASE, new ImageBuild(context), /* log= */ line -> {});
     progress.accept("created base image " + Images.shortId(id));
   }
 }

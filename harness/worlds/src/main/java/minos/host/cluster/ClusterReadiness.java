@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import minos.cluster.ClusterFailed;
-import minos.cluster.FaultNotInjected;
 import minos.cluster.StartProgress;
 import minos.local.MachineLoad;
 import minos.time.Attempt;
@@ -53,22 +52,6 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
         heavyLoad.map(heavy -> " (the machine is overloaded: " + heavy + ")").orElse("");
     return Optional.of(
         "%d s after the start%s".formatted(timeout.plus(extraTime).toSeconds(), loadNote));
-  }
-
-  void await(StoreAdapter store) throws ClusterFailed {
-    store.startServers(this);
-    Optional<String> timeoutMessage =
-        await("waiting until the nodes serve", store.startLimit(), store::isReady);
-    if (timeoutMessage.isPresent()) {
-      throw servers.notReadyError(
-          servers.nodes().getFirst().name(), store.whyNotReady() + ", " + timeoutMessage.get());
-    }
-    servers.onStoreReady(store::restarts);
-    try {
-      store.proveReady();
-    } catch (FaultNotInjected e) {
-      throw new ClusterFailed("a fault of this run is not available: " + e.getMessage(), e);
-    }
   }
 
   /**

@@ -24,7 +24,6 @@ import minos.host.clock.ServerClocks;
 import minos.host.clock.VdsoClock;
 import minos.host.disk.LoopDiskSaboteur;
 import minos.host.net.HostNetwork;
-import minos.local.CommandResult;
 import minos.local.MachineLoad;
 import minos.time.Time;
 
@@ -35,7 +34,6 @@ import minos.time.Time;
  *
  * @param <N> the world's node type
  */
-@SuppressWarnings("InlineMeSuggester")
 public abstract class HostServers<N extends HostNode> implements Servers {
   protected final List<N> nodes;
   protected final Time time;
@@ -207,15 +205,6 @@ public abstract class HostServers<N extends HostNode> implements Servers {
       }
     }
     return Optional.empty();
-  }
-
-  /** Runs a bash script in a running node and returns its output. */
-  public String run(String node, String script) throws FaultNotInjected {
-    CommandResult result = node(node).host().run(script);
-    if (!result.succeeded()) {
-      throw new FaultNotInjected(node + ": " + result.failureMessage());
-    }
-    return result.output();
   }
 
   @Override

@@ -8,71 +8,110 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import minos.cluster.Capability;
-import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
-import minos.cluster.CustomFaults;
-import minos.cluster.FaultBounds;
-import minos.cluster.Members;
+import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
 import minos.cluster.Node;
-import minos.cluster.NodeVersions;
-import minos.cluster.Roles;
 import minos.cluster.ServerExit;
 import minos.cluster.StartProgress;
-import minos.cluster.StoreEvent;
 import minos.sighting.SightingLog;
 import minos.time.Time;
 
-/** A cluster of real servers: a world's {@link Servers} plus a {@link StoreAdapter}. */
-public class ServerCluster implements Cluster {
+/**
+ * A cluster of real servers, in any world. Subclasses add what depends on the store: clients,
+ * leaders, and when it is ready.
+ */
+public abstract class ServerCluster implements Cluster {
   private final Servers servers;
-  private final StoreAdapter store;
   private final Map<Capability, String> reasonByMissingCapability = new EnumMap<>(Capability.class);
 
-  /**
-   * Waits until the servers are ready; removes them if that fails.
-   *
-   * @param adapter creates the adapter; called immediately, when the servers may not be ready yet
-   */
-  public ServerCluster(
-      Servers servers, Supplier<? extends StoreAdapter> adapter, Time time, StartProgress progress)
-      throws ClusterFailed {
+  protected ServerCluster(Servers servers) {
     this.servers = servers;
-    Optional<StoreAdapter> createdAdapter = Optional.empty();
+  }
+
+  /**
+   * Creates a cluster, and waits until it is ready; removes the servers if that fails.
+   *
+   * @param factory called immediately, when the servers may not be ready yet
+   */
+  public static Cluster start(
+      Servers servers, Supplier<ServerCluster> factory, Time time, StartProgress progress)
+      throws ClusterFailed {
+    Optional<ServerCluster> cluster = Optional.empty();
     try {
-      store = adapter.get();
-      createdAdapter = Optional.of(store);
-      awaitReadiness(time, progress);
-      reasonByMissingCapability.putAll(store.lacks());
-      reasonByMissingCapability.putAll(servers.lacks());
+      cluster = Optional.of(factory.get());
+      cluster.get().awaitReadiness(new ClusterReadiness(servers, time, progress));
+      return cluster.get();
     } catch (ClusterFailed | RuntimeException e) {
-      createdAdapter.ifPresent(StoreAdapter::close);
+      cluster.ifPresent(ServerCluster::disconnect);
       servers.remove();
       throw e;
     }
   }
 
-  private void awaitReadiness(Time time, StartProgress progress) throws ClusterFailed {
+  private void awaitReadiness(ClusterReadiness readiness) throws ClusterFailed {
     try {
-      new ClusterReadiness(servers, time, progress).await(store);
+      startServers(readiness);
+      Optional<String> timeoutMessage =
+          readiness.await("waiting until the nodes serve", startTimeout(), this::isReady);
+      if (timeoutMessage.isPresent()) {
+        throw servers.notReadyError(
+            nodes().getFirst().name(), whyNotReady() + ", " + timeoutMessage.get());
+      }
+      servers.onStoreReady(this::restarts);
+      reasonByMissingCapability.putAll(prepareFaults());
+      reasonByMissingCapability.putAll(servers.lacks());
+    } catch (FaultNotInjected e) {
+      throw new ClusterFailed("a fault of this run is not available: " + e.getMessage(), e)
+          .withExits(servers.exits());
     } catch (ClusterFailed e) {
       throw e.withExits(servers.exits());
     }
   }
 
+  /**
+   * Starts the servers that the world has not started, and sets the store up. Called on the event
+   * loop, before {@link #isReady}.
+   */
+  protected void startServers(ClusterReadiness readiness) throws ClusterFailed {}
+
+  /** Whether clients can begin; may block. */
+  protected boolean isReady() {
+    return !primaries().isEmpty();
+  }
+
+  /** Why the cluster is not ready although all nodes are running. */
+  protected String whyNotReady() {
+    return "all nodes are running, but none has become leader, or none responds";
+  }
+
+  /** Whether this node is restarted when it exits, as systemd would do. */
+  protected boolean restarts(String node) {
+    return false;
+  }
+
+  /**
+   * Called once the cluster is ready.
+   *
+   * @return the faults that turn out to be unavailable, with the reasons
+   * @throws FaultNotInjected if a fault that the run needs is not available
+   */
+  protected Map<Capability, String> prepareFaults() throws FaultNotInjected {
+    return Map.of();
+  }
+
+  /** Ends everything that talks to the servers, before they are removed. */
+  protected void disconnect() {}
+
+  @Override
+  public abstract List<String> primaries();
+
   @Override
   public List<Node> nodes() {
     return servers.nodes();
-  }
-
-  @Override
-  public Roles roles() {
-    return store.roles().orSingleRole(nodes().stream().map(Node::name).toList());
   }
 
   @Override
@@ -103,7 +142,7 @@ public class ServerCluster implements Cluster {
 
   @Override
   public Duration startTimeout() {
-    return store.startLimit();
+    return Duration.ofSeconds(30);
   }
 
   @Override
@@ -117,59 +156,13 @@ public class ServerCluster implements Cluster {
   }
 
   @Override
-  public Client open(int process) {
-    return store.open(process);
-  }
-
-  @Override
   public Optional<String> leader() {
     return primaries().stream().findFirst();
   }
 
   @Override
-  public List<String> primaries() {
-    return store.primaries();
-  }
-
-  @Override
-  public List<String> primaries(String role) {
-    return store.primaries(role);
-  }
-
-  @Override
-  public long termOf(String node) {
-    return store.termOf(node);
-  }
-
-  @Override
-  public void watch(Consumer<StoreEvent> listener) {
-    store.watch(listener);
-  }
-
-  @Override
-  public void expectElection() {
-    store.expectElection();
-  }
-
-  @Override
-  public boolean answersWhoLeads() {
-    return store.answersWhoLeads();
-  }
-
-  @Override
-  public FaultBounds faultBounds() {
-    return store.faultBounds();
-  }
-
-  /** How long a failover may take. */
-  @Override
-  public Duration takeover() {
-    return store.takeover();
-  }
-
-  @Override
   public List<String> remarks() {
-    return Stream.concat(servers.remarks().stream(), store.remarks().stream()).toList();
+    return servers.remarks();
   }
 
   @Override
@@ -178,24 +171,9 @@ public class ServerCluster implements Cluster {
   }
 
   @Override
-  public Optional<Members> members() {
-    return store.members(this);
-  }
-
-  @Override
-  public Optional<CustomFaults> customFaults() {
-    return store.customFaults();
-  }
-
-  @Override
-  public Optional<NodeVersions> versions() {
-    return store.versions();
-  }
-
-  @Override
   public Map<String, String> description() {
     Map<String, String> description = new TreeMap<>(servers.description());
-    description.putAll(store.description());
+
     versions().ifPresent(versions -> description.put("versions", versions.describe(nodes())));
     return description;
   }
@@ -208,12 +186,11 @@ public class ServerCluster implements Cluster {
   @Override
   public void collectLogs(Path folder) throws IOException {
     servers.collectLogs(folder);
-    store.collectClientOutput(folder);
   }
 
   @Override
   public void close() {
-    store.close();
+    disconnect();
     servers.close();
   }
 }

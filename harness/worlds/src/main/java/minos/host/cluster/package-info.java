@@ -1,6 +1,5 @@
 /**
- * Combines the {@link minos.host.cluster.Servers} of any world and the {@link
- * minos.host.cluster.StoreAdapter} of any store into a cluster. Read {@link
+ * Makes a cluster of the {@link minos.host.cluster.Servers} of any world. Read {@link
  * minos.host.cluster.ServerCluster} first.
  */
 @NullMarked

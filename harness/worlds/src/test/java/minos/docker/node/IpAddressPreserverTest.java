@@ -62,7 +62,7 @@ class IpAddressPreserverTest {
           engine.client().startContainerCmd(id).exec();
 
           var endpoint =
-              requireNonNull(BridgeNetworks.settingsOf(engine, id).getNetworks().get(NETWORK));
+              requireNonNull(engine.inspect(id).getNetworkSettings().getNetworks().get(NETWORK));
           assertEquals(
               addresses.originalAddress(id),
               requireNonNull(endpoint.getIpamConfig()).getIpv4Address());
