@@ -1,6 +1,9 @@
 package minos.time;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** Waits in real time by polling a condition. */
 public final class Polling {
@@ -36,6 +39,24 @@ public final class Polling {
   public static <E extends Exception> boolean untilWithLongPauses(
       Duration limit, Condition<E> condition) throws E {
     return until(limit, condition, REQUEST_PAUSE_MAX_MILLIS);
+  }
+
+  /** The source of a value that is polled. */
+  public interface Probe<T, E extends Exception> {
+    T get() throws E;
+  }
+
+  /** Polls until a result is good or the limit has passed, and returns the last one. */
+  public static <T, E extends Exception> T lastResult(
+      Duration limit, Probe<T, E> probe, Predicate<T> isGood) throws E {
+    List<T> results = new ArrayList<>();
+    until(
+        limit,
+        () -> {
+          results.add(probe.get());
+          return isGood.test(results.getLast());
+        });
+    return results.getLast();
   }
 
   private static <E extends Exception> boolean until(

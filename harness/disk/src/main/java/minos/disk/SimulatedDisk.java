@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * recover from fsync failures?, ATC 2020).
  */
 public final class SimulatedDisk extends ForwardingDisk {
-  private final Layers layers;
+  private final Observer observer;
   private final VolatileDisk cache;
   private final SabotagedDisk sabotagedDisk;
   private Optional<Work> pendingFsync = Optional.empty();
@@ -37,14 +37,6 @@ public final class SimulatedDisk extends ForwardingDisk {
     default void afterPowerLoss(Disk durable) throws IOException {}
   }
 
-  private record Layers(Disk durable, VolatileDisk cache, Disk observed, Observer observer) {
-    static Layers with(Observer observer) {
-      Disk durable = new MemoryDisk();
-      VolatileDisk cache = new VolatileDisk(durable);
-      return new Layers(durable, cache, observer.wrap(cache), observer);
-    }
-  }
-
   /**
    * Creates an empty disk.
    *
@@ -57,26 +49,24 @@ public final class SimulatedDisk extends ForwardingDisk {
 
   public SimulatedDisk(
       Function<String, FileRole> roleOfFile, Consumer<DiskCrashPoint> crash, Observer observer) {
-    this(Layers.with(observer), roleOfFile, crash);
+    this(roleOfFile, crash, observer, new VolatileDisk(new MemoryDisk()));
   }
 
   private SimulatedDisk(
-      Layers layers, Function<String, FileRole> roleOfFile, Consumer<DiskCrashPoint> crash) {
-    this(
-        layers,
+      Function<String, FileRole> roleOfFile,
+      Consumer<DiskCrashPoint> crash,
+      Observer observer,
+      VolatileDisk cache) {
+    super(
         new SabotagedDisk(
-            layers.observed(),
+            observer.wrap(cache),
             /* kind= */ "volatile",
             roleOfFile,
             crash,
             /* sleeper= */ nanos -> {}));
-  }
-
-  private SimulatedDisk(Layers layers, SabotagedDisk sabotagedDisk) {
-    super(sabotagedDisk);
-    this.layers = layers;
-    this.cache = layers.cache();
-    this.sabotagedDisk = sabotagedDisk;
+    this.observer = observer;
+    this.cache = cache;
+    this.sabotagedDisk = (SabotagedDisk) delegate;
   }
 
   /**
@@ -101,7 +91,7 @@ public final class SimulatedDisk extends ForwardingDisk {
 
   /** The files as the operating system sees them, so that faults can corrupt them. */
   public Disk files() {
-    return layers.observed();
+    return sabotagedDisk.delegate;
   }
 
   public void beginDeferringFsyncs() {
@@ -132,7 +122,7 @@ public final class SimulatedDisk extends ForwardingDisk {
   public void losePower(RandomGenerator random) {
     try {
       cache.crash(random);
-      layers.observer().afterPowerLoss(layers.durable());
+      observer.afterPowerLoss(cache.backingDisk);
     } catch (IOException e) {
       throw new UncheckedIOException("a disk in memory cannot fail", e);
     }
@@ -173,7 +163,7 @@ public final class SimulatedDisk extends ForwardingDisk {
       }
       if (sabotagedDisk.failsNextFsync()) {
         cache.loseUnsynced(name);
-        layers.observer().afterFailedFsync(name, cache.open(name));
+        observer.afterFailedFsync(name, cache.open(name));
         super.fsync(); // throws the injected failure
       } else {
         requestFsync(super::fsync);

@@ -21,7 +21,7 @@ public final class VolatileDisk implements Disk {
   /** The size of a sector, which a drive writes completely or not at all. */
   public static final int SECTOR_BYTES = 512;
 
-  private final Disk backingDisk;
+  final Disk backingDisk;
   private final Map<String, VolatileFile> openFiles = new TreeMap<>();
   private final List<VolatileFile> filesInOpenOrder = new ArrayList<>();
 

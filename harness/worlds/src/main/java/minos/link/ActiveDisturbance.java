@@ -30,7 +30,7 @@ final class ActiveDisturbance {
 
   private final Disturbance disturbance;
   private final List<String> nodes;
-  private final DelayDistribution retransmitDelay;
+
   private final long[][] sentPackets;
   private final long[][] affectedPackets;
   private final boolean[][] isHalfOpen;
@@ -42,11 +42,9 @@ final class ActiveDisturbance {
    * Activates a disturbance.
    *
    * @param nodes the node names, in index order
-   * @param retransmitDelay delay of a packet that must be retransmitted
    * @throws FaultNotInjected if the disturbance names an unknown node
    */
-  ActiveDisturbance(Disturbance disturbance, List<String> nodes, DelayDistribution retransmitDelay)
-      throws FaultNotInjected {
+  ActiveDisturbance(Disturbance disturbance, List<String> nodes) throws FaultNotInjected {
     for (String node : disturbance.amounts().keySet()) {
       if (!nodes.contains(node)) {
         throw new FaultNotInjected("unknown node " + node + " among " + nodes);
@@ -54,7 +52,7 @@ final class ActiveDisturbance {
     }
     this.disturbance = disturbance;
     this.nodes = nodes;
-    this.retransmitDelay = retransmitDelay;
+
     this.sentPackets = new long[nodes.size()][nodes.size()];
     this.affectedPackets = new long[nodes.size()][nodes.size()];
     this.isHalfOpen = new boolean[nodes.size()][nodes.size()];
@@ -90,7 +88,10 @@ final class ActiveDisturbance {
                   ? List.of((long) ((10 + 40 * random.nextDouble()) * NANOS_PER_MS))
                   : UNDISTURBED;
           case CORRUPT -> // The checksum fails, so the sender's TCP retransmits it.
-              List.of(drawWithPermille(strength, random) ? retransmitDelay.draw(random) : 0L);
+              List.of(
+                  drawWithPermille(strength, random)
+                      ? DelayDistribution.RETRANSMISSION.draw(random)
+                      : 0L);
           case HALF_OPEN -> isHalfOpen[source][target] ? LOST : UNDISTURBED;
           case RATE -> enqueue(source, target, nowNanos, strength);
         };
@@ -134,7 +135,7 @@ final class ActiveDisturbance {
    * that the real counters and queues stay unchanged.
    */
   List<String> proveWithTestPackets(long nowNanos) throws FaultNotInjected {
-    ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
+    ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes);
     RandomGenerator random = new SplittableRandom(nowNanos);
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {

@@ -9,6 +9,10 @@ import java.util.random.RandomGenerator;
  */
 public record DelayDistribution(
     long minNanos, long maxNanos, double tailProbability, long tailMaxNanos) {
+  /** The extra delay of a packet that TCP retransmits: 200 to 400 ms, as on Linux. */
+  public static final DelayDistribution RETRANSMISSION =
+      new DelayDistribution(200_000_000, 400_000_000, /* tailProbability= */ 0, 400_000_000);
+
   public DelayDistribution {
     Fractions.requireFraction("tail", tailProbability);
     if (minNanos < 0 || maxNanos < minNanos || tailMaxNanos < maxNanos) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import minos.cluster.Disturbance;
 import minos.cluster.Evidence;
@@ -21,7 +20,7 @@ public final class FaultyLinks implements Network {
   private static final List<Long> UNDISTURBED = List.of(0L); // one copy, without extra delay
 
   private final List<String> nodes;
-  private final Supplier<DelayDistribution> retransmitDelay;
+
   private final LongSupplier nanoClock;
   private final String mechanism;
   private PartitionPacketFilter partition;
@@ -31,18 +30,14 @@ public final class FaultyLinks implements Network {
    * Creates links without faults.
    *
    * @param nodes the node names, in index order
-   * @param retransmitDelay delay of a packet that must be retransmitted
    * @param nanoClock clock of the network
    * @param mechanism the name of the fault mechanism in the evidence, such as {@code the simulated
    *     network}
    */
-  public FaultyLinks(
-      List<String> nodes,
-      Supplier<DelayDistribution> retransmitDelay,
-      LongSupplier nanoClock,
-      String mechanism) {
+  public FaultyLinks(List<String> nodes, LongSupplier nanoClock, String mechanism) {
+
     this.nodes = nodes;
-    this.retransmitDelay = retransmitDelay;
+
     this.nanoClock = nanoClock;
     this.mechanism = mechanism;
     try {
@@ -96,7 +91,7 @@ public final class FaultyLinks implements Network {
   /** Starts a packet fault, such as loss or delay, which lasts until {@link #calm}. */
   @Override
   public Evidence disturb(Disturbance fault) throws FaultNotInjected {
-    ActiveDisturbance next = new ActiveDisturbance(fault, nodes, retransmitDelay.get());
+    ActiveDisturbance next = new ActiveDisturbance(fault, nodes);
     List<String> observations = new ArrayList<>(List.of(fault + ", made by " + mechanism));
     observations.addAll(next.proveWithTestPackets(nanoClock.getAsLong()));
     disturbance = Optional.of(next);

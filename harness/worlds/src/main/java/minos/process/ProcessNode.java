@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
-import minos.cluster.Node;
 import minos.cluster.Node.State;
 import minos.cluster.ServerExit;
 import minos.cluster.StoredFiles;
@@ -24,6 +23,7 @@ import minos.cluster.capability.HasSaboteur;
 import minos.cluster.capability.HasSystemCalls;
 import minos.host.ServerNode;
 import minos.host.clock.VdsoClock;
+import minos.host.syscall.ProcessSupervisor;
 import minos.host.syscall.SupervisedServer;
 import minos.log.MinosLog;
 import minos.time.Polling;
@@ -45,7 +45,7 @@ final class ProcessNode
   private static final int RESTARTS_MAX = 100;
 
   private final String name;
-  private final RunningProgram.Launcher launcher;
+  private final ClusterPrograms cluster;
   private final ProgramOutput outputFiles;
   private final OutputArrivalRecorder outputArrivals;
 
@@ -54,7 +54,9 @@ final class ProcessNode
 
   private final ProcessDiagnostics diagnostics;
   private final VdsoClock clock;
-  private final Optional<SupervisedServer> supervisedServer; // if system calls are intercepted
+
+  /** Present if system calls are intercepted. */
+  private volatile Optional<SupervisedServer> supervisedServer = Optional.empty();
 
   private @Nullable RunningProgram current;
   private boolean shouldRun;
@@ -68,16 +70,19 @@ final class ProcessNode
 
   ProcessNode(
       String name,
-      RunningProgram.Launcher launcher,
+      ClusterPrograms cluster,
       ProgramOutput outputFiles,
       OutputArrivalRecorder outputArrivals) {
     this.outputArrivals = outputArrivals;
     this.name = name;
-    this.launcher = launcher;
+    this.cluster = cluster;
     this.diagnostics = new ProcessDiagnostics(name, outputFiles);
     this.outputFiles = outputFiles;
     this.clock = new VdsoClock(name, this::localPids);
-    this.supervisedServer = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
+  }
+
+  void superviseWith(ProcessSupervisor supervisor) {
+    supervisedServer = Optional.of(new SupervisedServer(this, supervisor));
   }
 
   @Override
@@ -100,7 +105,25 @@ final class ProcessNode
       return () -> {};
     }
     recordAnyCrash();
-    return new PendingStart(this, launch(), launcher.startTimeout(name));
+    RunningProgram program = launch();
+    Duration timeout = cluster.startTimeoutOf(name);
+    return () -> awaitReady(program, timeout);
+  }
+
+  private void awaitReady(RunningProgram program, Duration timeout) throws FaultNotInjected {
+    try {
+      if (!program.ready().get(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new FaultNotInjected(
+            name + " ended before it was ready: it " + statusAndLastOutputOf(program));
+      }
+    } catch (TimeoutException e) {
+      throw new FaultNotInjected(whyNotReady(timeout.toSeconds() + " s after the start"), e);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new FaultNotInjected("interrupted", e);
+    }
   }
 
   @Override
@@ -116,7 +139,7 @@ final class ProcessNode
   synchronized RunningProgram launch() throws FaultNotInjected {
     try {
       ProgramOutput.Position outputStart = outputFiles.endPosition(name);
-      RunningProgram launched = launcher.launch(name, violations);
+      RunningProgram launched = cluster.launch(name, violations);
       diagnostics.recordStart(launched.processTree(), outputStart);
       current = launched;
       shouldRun = true;
@@ -273,7 +296,7 @@ final class ProcessNode
 
   @Override
   public StoredFiles files() throws FaultNotInjected {
-    return launcher.files(name);
+    return cluster.files(name);
   }
 
   @Override
@@ -323,7 +346,7 @@ final class ProcessNode
     return current == null ? "" : statusAndLastOutputOf(current);
   }
 
-  synchronized String statusAndLastOutputOf(RunningProgram program) {
+  private synchronized String statusAndLastOutputOf(RunningProgram program) {
     return diagnostics.statusAndLastOutput(program.processTree());
   }
 
@@ -354,7 +377,7 @@ final class ProcessNode
 
   /** Whether the program exited without an injected fault, and will not be restarted. */
   synchronized boolean hasDiedPermanently() {
-    return hasDiedUnexpectedly() && !launcher.shouldRestart(name) && !hasExitedOnEintr();
+    return hasDiedUnexpectedly() && !cluster.shouldRestart(name) && !hasExitedOnEintr();
   }
 
   /** Whether the program exited because a system call that Minos intercepted got EINTR. */
@@ -412,29 +435,6 @@ final class ProcessNode
       killProgram();
     } catch (FaultNotInjected e) {
       violations.add("could not be killed: " + e.getMessage());
-    }
-  }
-
-  /** A program that a node has launched, and that must become ready within a timeout. */
-  private record PendingStart(ProcessNode node, RunningProgram program, Duration timeout)
-      implements Node.Restart {
-    @Override
-    public void await() throws FaultNotInjected {
-      try {
-        if (!program.ready().get(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new FaultNotInjected(
-              node.name()
-                  + " ended before it was ready: it "
-                  + node.statusAndLastOutputOf(program));
-        }
-      } catch (TimeoutException e) {
-        throw new FaultNotInjected(node.whyNotReady(timeout.toSeconds() + " s after the start"), e);
-      } catch (ExecutionException e) {
-        throw new IllegalStateException(e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new FaultNotInjected("interrupted", e);
-      }
     }
   }
 }

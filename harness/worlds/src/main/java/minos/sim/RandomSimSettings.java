@@ -32,14 +32,10 @@ public final class RandomSimSettings {
             ExtraDelayRule.NEWEST_LAST,
             ExtraDelayRule.PRIORITIES);
     double partitionRetryRate = pickOne(random, 0.0, 0.1, 1.0);
-    Retransmission retransmission =
-        new Retransmission(
-            retransmitRate,
-            SimSettings.RELIABLE.retransmission().retransmitDelay(),
-            partitionRetryRate);
+
     return new SimSettings(
         networkDelay,
-        retransmission,
+        new Retransmission(retransmitRate, partitionRetryRate),
         lossRate,
         resetRate,
         duplicationRate,

@@ -61,9 +61,8 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     SplittableRandom random = new SplittableRandom(seed);
     SimNetwork network = new SimNetwork(time, this.names, settings, random.split());
     system.messageEncoder().ifPresent(network::setEncoder);
-    PowerFailurePolicy powerFailures =
-        new PowerFailurePolicy(time, settings.powerLossRate(), random.split());
-    this.shared = new SimSharedState(time, network, powerFailures, seed);
+
+    this.shared = new SimSharedState(time, network, random.split(), seed);
     for (int nodeIndex = 0; nodeIndex < this.names.size(); nodeIndex++) {
       nodes.add(
           new SimNode<>(this.names.get(nodeIndex), nodeIndex, system, shared, random.split()));
@@ -94,12 +93,12 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public Optional<SightingLog> sightingLog() {
-    return system.messageEncoder().map(any -> shared.network().sightings);
+    return system.messageEncoder().map(any -> shared.network.sightings);
   }
 
   @Override
   public Network network() {
-    return shared.network().links();
+    return shared.network.links();
   }
 
   @Override
@@ -110,14 +109,14 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
             /* nodeIndex= */ PartitionPacketFilter.CLIENTS,
             /* incarnation= */ 1,
             new SimLogFiles(),
-            new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, crashPoint -> {})));
+            new SimMachine(shared.time, new SimulatedDisk(FileRole::byName, crashPoint -> {})));
     SimProcess clientProcess =
         new SimProcess(
             identity, shared, SimCluster::rethrowClientFailure, /* afterStep= */ () -> {});
     SimClient client = system.connect(clientProcess);
     clientProcess.setProgram(client);
-    shared.network().register(clientProcess);
-    return new OpenClient(client, clientProcess, shared.network());
+    shared.network.register(clientProcess);
+    return new OpenClient(client, clientProcess, shared.network);
   }
 
   /** A client is part of the harness: its exception is a bug in Minos, and must end the run. */
@@ -154,7 +153,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Advances the simulated time until a condition holds or the limit has passed. */
   @Override
   public boolean await(Duration limit, BooleanSupplier condition) {
-    return shared.time().await(limit, condition);
+    return shared.time.await(limit, condition);
   }
 
   /** Calls the consumer with the program of each node that is running and not paused. */
@@ -164,7 +163,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public boolean trace(Consumer<Traced> listener) {
-    shared.network().trace(listener);
+    shared.network.trace(listener);
     return true;
   }
 
@@ -183,7 +182,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Called once all faults are healed. */
   @Override
   public void clearUp() {
-    shared.network().setSettings(healedSettings);
+    shared.network.setSettings(healedSettings);
   }
 
   @Override
@@ -194,12 +193,12 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** The first violation of the system's own invariants. */
   @Override
   public Optional<Sighting> sighting() {
-    return Optional.ofNullable(shared.firstViolation().get()).or(system::sighting);
+    return Optional.ofNullable(shared.firstViolation).or(system::sighting);
   }
 
   @Override
   public Optional<String> foreignCall() {
-    return Optional.ofNullable(shared.offThreadCall().get());
+    return Optional.ofNullable(shared.offThreadCall.get());
   }
 
   /** How long a failover may take. */

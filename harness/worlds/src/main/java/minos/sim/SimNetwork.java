@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import minos.cluster.Network;
 import minos.cluster.Traced;
+import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
 import minos.link.PartitionPacketFilter;
 import minos.sighting.MarkScanner;
@@ -43,12 +44,7 @@ final class SimNetwork {
     this.settings = settings;
     this.random = random;
     this.extraDelays = new ExtraDelayGenerator(settings.extraDelay(), nodes.size(), random);
-    this.links =
-        new FaultyLinks(
-            nodes,
-            () -> this.settings.retransmission().retransmitDelay(),
-            time::nanos,
-            "the simulated network");
+    this.links = new FaultyLinks(nodes, time::nanos, "the simulated network");
   }
 
   List<String> nodes() {
@@ -179,7 +175,7 @@ final class SimNetwork {
   private long drawLatency() {
     long latency = settings.networkDelay().draw(random);
     return drawWithProbability(settings.retransmission().retransmitRate())
-        ? latency + settings.retransmission().retransmitDelay().draw(random)
+        ? latency + DelayDistribution.RETRANSMISSION.draw(random)
         : latency;
   }
 
@@ -290,8 +286,7 @@ final class SimNetwork {
     void retry() {
       // Waiting as long as the message's age doubles the wait with each retry.
       long backoffNanos =
-          Math.max(
-              settings.retransmission().retransmitDelay().draw(random), time.nanos() - sentNanos);
+          Math.max(DelayDistribution.RETRANSMISSION.draw(random), time.nanos() - sentNanos);
       // Not counted as in transit during the backoff: the message sits in the sender's memory.
       time.after(
           backoffNanos,

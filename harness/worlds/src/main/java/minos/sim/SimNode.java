@@ -59,11 +59,11 @@ final class SimNode<P extends SimProgram>
 
     this.machine =
         new SimMachine(
-            shared.time(),
+            shared.time,
             new SimulatedDisk(
                 system::roleOf,
                 this::crashAt,
-                SightedDisk.reportingTo(new MarkedFiles(name, shared.network().sightings))));
+                SightedDisk.reportingTo(new MarkedFiles(name, shared.network.sightings))));
   }
 
   @Override
@@ -113,7 +113,7 @@ final class SimNode<P extends SimProgram>
         newProcess.throwIfCrashed();
         newProcess.setProgram(newProgram);
         program = newProgram;
-        shared.network().register(newProcess);
+        shared.network.register(newProcess);
       } catch (IOException | RuntimeException | AssertionError e) {
         handleCrash(e);
         throw new FaultNotInjected(name + " crashed at its start: " + e, e);
@@ -129,7 +129,7 @@ final class SimNode<P extends SimProgram>
   @Override
   public void kill() {
     if (process != null) {
-      kill(process, shared.powerFailures().drawPowerLoss());
+      kill(process, shared.drawPowerLoss());
     }
   }
 
@@ -199,7 +199,7 @@ final class SimNode<P extends SimProgram>
    * still be checked.
    */
   private void checkInvariants() {
-    if (program == null || shared.firstViolation().get() != null) {
+    if (program == null || shared.firstViolation != null) {
       return;
     }
     try {
@@ -211,7 +211,7 @@ final class SimNode<P extends SimProgram>
       String[] parts = message.split(": ", 2);
       String invariant = parts.length == 2 ? parts[0] : "after a step of " + name;
       String details = parts[parts.length - 1];
-      shared.firstViolation().set(new Sighting(invariant, details, shared.time().nanos()));
+      shared.firstViolation = new Sighting(invariant, details, shared.time.nanos());
       logEvent("violated an invariant: " + e.getMessage());
     }
   }
@@ -277,16 +277,16 @@ final class SimNode<P extends SimProgram>
   private void handleCrash(Throwable cause) {
     SimProcess crashedProcess = process;
     if (cause instanceof SimulatedCrashException && crashedProcess != null) {
-      kill(crashedProcess, shared.powerFailures().drawPowerLoss());
+      kill(crashedProcess, shared.drawPowerLoss());
       logEvent(String.valueOf(cause.getMessage()));
       return;
     }
     logEvent("crashed: " + cause);
     if (!mayExit) {
       if (crashes.isEmpty()) {
-        firstCrashNanos = OptionalLong.of(shared.time().nanos());
+        firstCrashNanos = OptionalLong.of(shared.time.nanos());
       }
-      crashes.add("%s crashed at %.1f s: %s".formatted(name, shared.time().nanos() / 1e9, cause));
+      crashes.add("%s crashed at %.1f s: %s".formatted(name, shared.time.nanos() / 1e9, cause));
       for (StackTraceElement frame : cause.getStackTrace()) {
         logEvent("  at " + frame);
       }
@@ -300,11 +300,11 @@ final class SimNode<P extends SimProgram>
     ending.end();
     process = null;
     program = null;
-    shared.network().unregister(ending);
+    shared.network.unregister(ending);
   }
 
   private void logEvent(String text) {
-    log.addLogLine(shared.time().nanos(), "-- " + name + " " + text);
+    log.addLogLine(shared.time.nanos(), "-- " + name + " " + text);
   }
 
   /** Ends a simulated program at a requested crash point; not an error. */

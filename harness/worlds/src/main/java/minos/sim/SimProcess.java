@@ -76,7 +76,7 @@ final class SimProcess implements SimProgramEnvironment {
     this.identity = identity;
     this.shared = shared;
     this.onFailure = onFailure;
-    this.random = new SplittableRandom(identity.seed(shared.seed()));
+    this.random = new SplittableRandom(identity.seed(shared.seed));
     this.clockOriginNanos = random.nextLong(CLOCK_ORIGIN_MAX_NANOS);
   }
 
@@ -244,7 +244,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public List<String> nodes() {
-    return shared.network().nodes();
+    return shared.network.nodes();
   }
 
   @Override
@@ -264,10 +264,10 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private void beginFsync() {
-    long now = shared.time().nanos();
+    long now = shared.time.nanos();
     blockedUntilNanos = Math.max(now, blockedUntilNanos) + drawFsyncNanos();
     effectsAwaitingFsync.add(new ArrayList<>());
-    shared.time().after(blockedUntilNanos - now, this::endFsync);
+    shared.time.after(blockedUntilNanos - now, this::endFsync);
   }
 
   private void endFsync() {
@@ -298,7 +298,7 @@ final class SimProcess implements SimProgramEnvironment {
   public Time.Timer after(long delayNanos, Runnable task) {
     shared.requireLoopThread(name(), "after");
     Alarm alarm = new Alarm(task);
-    shared.time().after(identity.machine.clock().toTrueNanos(delayNanos), alarm);
+    shared.time.after(identity.machine.clock().toTrueNanos(delayNanos), alarm);
     return alarm;
   }
 
@@ -306,7 +306,7 @@ final class SimProcess implements SimProgramEnvironment {
   public void send(String to, Object message) {
     shared.requireLoopThread(name(), "send");
     if (crashCause == null) {
-      runAfterFsyncs(() -> shared.network().send(this, to, message));
+      runAfterFsyncs(() -> shared.network.send(this, to, message));
     }
   }
 
@@ -321,13 +321,13 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public void log(String line) {
-    identity.log.addLogLine(shared.time().nanos(), line);
+    identity.log.addLogLine(shared.time.nanos(), line);
   }
 
   @Override
   public void write(String file, Supplier<String> line) {
     identity.log.addLineToFile(file, line);
-    shared.network().traceLogLine(name(), line);
+    shared.network.traceLogLine(name(), line);
   }
 
   @Override

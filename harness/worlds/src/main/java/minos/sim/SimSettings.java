@@ -38,10 +38,8 @@ public record SimSettings(
   public static final SimSettings RELIABLE =
       new SimSettings(
           /* networkDelay= */ new DelayDistribution(200_000, 1_000_000, 0.02, 10_000_000),
-          new Retransmission(
-              /* retransmitRate= */ 0,
-              new DelayDistribution(200_000_000, 400_000_000, 0, 400_000_000),
-              /* partitionRetryRate= */ 0),
+          new Retransmission(/* retransmitRate= */ 0, /* partitionRetryRate= */ 0),
+
           /* lossRate= */ 0,
           /* resetRate= */ 0,
           /* duplicationRate= */ 0,
@@ -56,10 +54,8 @@ public record SimSettings(
   public static final SimSettings DEFAULT =
       new SimSettings(
           RELIABLE.networkDelay,
-          new Retransmission(
-              /* retransmitRate= */ 0.001,
-              RELIABLE.retransmission.retransmitDelay(),
-              /* partitionRetryRate= */ 0),
+          new Retransmission(/* retransmitRate= */ 0.001, /* partitionRetryRate= */ 0),
+
           /* lossRate= */ 0.002,
           /* resetRate= */ 0.002,
           RELIABLE.duplicationRate,
@@ -91,7 +87,7 @@ public record SimSettings(
                 networkDelay.describe(),
                 Fractions.percent(lossRate),
                 Fractions.percent(retransmission.retransmitRate()),
-                retransmission.retransmitDelay().describe(),
+                DelayDistribution.RETRANSMISSION.describe(),
                 Fractions.percent(duplicationRate)));
     if (retransmission.partitionRetryRate() > 0) {
       description.put(

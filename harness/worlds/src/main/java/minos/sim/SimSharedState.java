@@ -1,34 +1,47 @@
 package minos.sim;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
 import minos.cluster.Sighting;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state that all simulated processes of a cluster share.
- *
- * @param loopThread the thread of the event loop
- * @param firstViolation the first violation of an invariant
- * @param offThreadCall a description of the first call from another thread
- */
-record SimSharedState(
-    Time time,
-    SimNetwork network,
-    PowerFailurePolicy powerFailures,
-    long seed,
-    Thread loopThread,
-    AtomicReference<@Nullable Sighting> firstViolation,
-    AtomicReference<@Nullable String> offThreadCall) {
-  SimSharedState(Time time, SimNetwork network, PowerFailurePolicy powerFailures, long seed) {
-    this(
-        time,
-        network,
-        powerFailures,
-        seed,
-        Thread.currentThread(),
-        new AtomicReference<>(),
-        new AtomicReference<>());
+/** The state that all simulated processes of a cluster share. */
+final class SimSharedState {
+  final Time time;
+  final SimNetwork network;
+  final long seed;
+
+  /** The first violation of an invariant. */
+  @Nullable Sighting firstViolation;
+
+  /** A description of the first call from another thread. */
+  final AtomicReference<@Nullable String> offThreadCall = new AtomicReference<>();
+
+  private final Thread loopThread = Thread.currentThread();
+  private final double powerLossRate;
+  private final RandomGenerator powerRandom;
+  private long lastDrawNanos = -1;
+  private boolean isPowerLoss;
+
+  SimSharedState(Time time, SimNetwork network, RandomGenerator powerRandom, long seed) {
+    this.time = time;
+    this.network = network;
+    this.powerLossRate = network.settings().powerLossRate();
+    this.powerRandom = powerRandom;
+    this.seed = seed;
+  }
+
+  /**
+   * Decides whether a kill is a power failure, which loses unsynced writes. Nodes killed at the
+   * same instant share one decision, as if they shared a power supply.
+   */
+  boolean drawPowerLoss() {
+    if (lastDrawNanos != time.nanos()) {
+      lastDrawNanos = time.nanos();
+      isPowerLoss = powerRandom.nextDouble() < powerLossRate;
+    }
+    return isPowerLoss;
   }
 
   /** The current settings, which change when all faults are healed. */

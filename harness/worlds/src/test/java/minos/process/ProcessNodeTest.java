@@ -11,9 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import minos.cluster.ClusterFailed;
 import minos.cluster.Node.State;
 import minos.local.LocalProgram;
 import minos.time.Polling;
+import minos.time.RealTime;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -27,6 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class ProcessNodeTest {
   @TempDir private Path folder = Path.of(".");
+  private @Nullable ClusterPrograms cluster;
+
+  @AfterEach
+  void close() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
 
   @Test
   void still_reports_that_its_program_had_ended_by_itself() throws Exception {
@@ -75,13 +87,17 @@ class ProcessNodeTest {
   }
 
   /** A node whose program is this shell script, which is ready at once. */
-  private ProcessNode node(String script) {
-    ProgramOutput output = new ProgramOutput(folder);
-    return new ProcessNode(
-        "n1",
-        (name, violations) -> new Script(name, script, output),
-        output,
-        new OutputArrivalRecorder(output, List.of("n1")));
+  private ProcessNode node(String script) throws ClusterFailed {
+    cluster =
+        new ClusterPrograms(
+            List.of("n1"), Optional.empty(), ClusterPrograms.createFolder(), new RealTime()) {
+          @Override
+          protected RunningProgram launch(String node, ProtocolViolations violations)
+              throws IOException {
+            return new Script(node, script, outputFiles);
+          }
+        };
+    return (ProcessNode) cluster.node("n1");
   }
 
   private final class Script implements RunningProgram {

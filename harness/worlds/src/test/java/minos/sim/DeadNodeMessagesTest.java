@@ -76,11 +76,7 @@ class DeadNodeMessagesTest {
 
   @Test
   void delivers_nothing_after_the_cut_from_a_process_that_has_ended() throws Exception {
-    Cluster cluster =
-        toy.start(
-            1,
-            CalmSettings.with(
-                new Retransmission(0, SimSettings.RELIABLE.retransmission().retransmitDelay(), 1)));
+    Cluster cluster = toy.start(1, CalmSettings.with(new Retransmission(0, 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");

@@ -93,11 +93,7 @@ class SimNetworkTest {
 
   @Test
   void delivers_messages_after_the_cut_if_their_connection_outlives_it() throws Exception {
-    Cluster cluster =
-        toy.start(
-            1,
-            CalmSettings.with(
-                new Retransmission(0, SimSettings.RELIABLE.retransmission().retransmitDelay(), 1)));
+    Cluster cluster = toy.start(1, CalmSettings.with(new Retransmission(0, 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");
@@ -322,11 +318,7 @@ class SimNetworkTest {
 
   @Test
   void delivers_late_what_it_has_to_send_again() throws Exception {
-    Cluster cluster =
-        toy.start(
-            1,
-            CalmSettings.with(
-                new Retransmission(1, SimSettings.RELIABLE.retransmission().retransmitDelay(), 0)));
+    Cluster cluster = toy.start(1, CalmSettings.with(new Retransmission(1, 0)));
 
     toy.host("n1").send("n2", "late");
     cluster.open(7).invoke(asking("echo"), done -> {});

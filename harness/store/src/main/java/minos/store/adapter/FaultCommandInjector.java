@@ -11,6 +11,7 @@ import minos.cluster.Evidence;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.log.MinosLog;
+import minos.store.adapter.ServerShell.FinishedCommand;
 import minos.store.description.FaultCommand;
 import minos.store.description.StoreDescription;
 import minos.store.request.TextTemplate;
@@ -111,21 +112,14 @@ final class FaultCommandInjector implements CustomFaults {
   }
 
   private String awaitProof(TextTemplate proof, Node node) throws FaultNotInjected {
-    ServerShell.FinishedCommand[] lastAttempt = {shell.run(proof, node.name())};
-    boolean unused =
-        Polling.until(
-            PROOF_TIMEOUT,
-            () -> {
-              if (!lastAttempt[0].succeeded()) {
-                lastAttempt[0] = shell.run(proof, node.name());
-              }
-              return lastAttempt[0].succeeded();
-            });
-    return "proof: " + requireSuccess(lastAttempt[0], node.name());
+    FinishedCommand lastAttempt =
+        Polling.lastResult(
+            PROOF_TIMEOUT, () -> shell.run(proof, node.name()), FinishedCommand::succeeded);
+    return "proof: " + requireSuccess(lastAttempt, node.name());
   }
 
   /** Returns the command and its output as a line of evidence, or throws if it failed. */
-  private static String requireSuccess(ServerShell.FinishedCommand command, String node)
+  private static String requireSuccess(FinishedCommand command, String node)
       throws FaultNotInjected {
     if (!command.succeeded()) {
       throw new FaultNotInjected(node + ": " + command);

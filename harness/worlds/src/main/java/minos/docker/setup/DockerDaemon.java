@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
@@ -35,20 +34,14 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
       // Use a new session, so that dockerd survives Ctrl-C and Minos's exit.
       LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_TIMEOUT, log);
     }
-    AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
-    boolean isConnected =
-        Polling.until(
-            START_TIMEOUT,
-            () -> {
-              engine.set(tryConnect());
-              return engine.get().isPresent();
-            });
-    if (!isConnected) {
+    Optional<Engine> engine =
+        Polling.lastResult(START_TIMEOUT, DockerDaemon::tryConnect, Optional::isPresent);
+    if (engine.isEmpty()) {
       throw new ClusterFailed(
           "dockerd does not respond after %d s, see %s"
               .formatted((time.nanos() - startNanos) / 1_000_000_000, log));
     }
-    return engine.get().orElseThrow();
+    return engine.get();
   }
 
   private static Optional<Engine> tryConnect() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 
 /**
  * The address, ports and data folder of one server.
@@ -105,10 +106,12 @@ public record ServerLocation(
 
   /** The required ports on which the server does not listen yet. */
   public List<String> closedPorts() {
+    return closedPorts(port -> isOpen(port, /* ownAddressOnly= */ false));
+  }
+
+  public List<String> closedPorts(IntPredicate isOpen) {
     return ports.entrySet().stream()
-        .filter(port ->
-            !optionalPorts.contains(port.getKey())
-                && !isOpen(port.getValue(), /* ownAddressOnly= */ false))
+        .filter(port -> !optionalPorts.contains(port.getKey()) && !isOpen.test(port.getValue()))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }

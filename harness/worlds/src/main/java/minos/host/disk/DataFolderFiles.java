@@ -1,14 +1,21 @@
 package minos.host.disk;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
+import minos.local.Folders;
 
 /**
  * The files in all of a node's data folders.
@@ -24,26 +31,43 @@ public record DataFolderFiles(
     BiPredicate<StoredFiles.Kind, String> layout,
     boolean areLoopDisks)
     implements StoredFiles {
-  private interface FolderAction<T> {
-    T apply(VolumeFiles files, String nameInFolder) throws FaultNotInjected;
+  private static final long MAX_FILE_BYTES = 256L << 20;
+
+  /** The files in one ordinary folder. */
+  public static DataFolderFiles of(Path folder, BiPredicate<StoredFiles.Kind, String> layout) {
+    return new DataFolderFiles(
+        new TreeMap<>(Map.of("", folder)), layout, /* areLoopDisks= */ false);
+  }
+
+  private interface FileAction<T> {
+    T apply(Path file) throws IOException, FaultNotInjected;
   }
 
   /**
-   * Runs an action in the folder that a name belongs to.
+   * Runs an action on a file, in the folder that its name belongs to.
    *
    * @param name a file name, or the prefix of a folder
    */
-  private <T> T inFolderOf(String name, FolderAction<T> action) throws FaultNotInjected {
+  private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     String prefix =
         foldersByPrefix.keySet().stream()
             .filter(name::startsWith)
             .max(Comparator.comparingInt(String::length))
             .orElseThrow();
+    String nameInFolder = name.substring(prefix.length());
     LoopDisk.MountedAction<T> access =
         folder -> {
-          VolumeFiles files =
-              new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file));
-          return action.apply(files, name.substring(prefix.length()));
+          if (!Files.isReadable(folder) || !Files.isWritable(folder)) {
+            throw new FaultNotInjected(
+                folder + ": changing files of a node needs root on the Docker host");
+          }
+          try {
+            return action.apply(folder.resolve(nameInFolder));
+          } catch (IOException | UncheckedIOException e) {
+            // The unchecked exception occurs if a running node removes files while they are listed.
+            throw new FaultNotInjected(
+                "file " + (nameInFolder.isEmpty() ? "." : nameInFolder) + ": " + e.getMessage(), e);
+          }
         };
     LoopDisk disk = new LoopDisk(Objects.requireNonNull(foldersByPrefix.get(prefix)));
     return areLoopDisks && !disk.isMounted()
@@ -55,43 +79,73 @@ public record DataFolderFiles(
   public List<String> list(Kind kind) throws FaultNotInjected {
     List<String> names = new ArrayList<>();
     for (String prefix : foldersByPrefix.keySet()) {
-      inFolderOf(prefix, (files, unusedName) -> files.list(kind))
-          .forEach(name -> names.add(prefix + name));
+      withFile(prefix, DataFolderFiles::fileNames).forEach(name -> names.add(prefix + name));
     }
-    return names;
+    return names.stream().filter(name -> layout.test(kind, name)).toList();
+  }
+
+  /** Lists the files, except symbolic links, which may point to any file of this machine. */
+  private static List<String> fileNames(Path folder) throws IOException {
+    return Folders.files(folder).stream()
+        .filter(file -> !Files.isSymbolicLink(file))
+        .map(file -> folder.relativize(file).toString())
+        .sorted()
+        .toList();
   }
 
   @Override
   public byte[] read(String name) throws FaultNotInjected {
-    return inFolderOf(name, VolumeFiles::read);
+    return withFile(
+        name,
+        file -> {
+          if (Files.size(file) > MAX_FILE_BYTES) {
+            throw new FaultNotInjected(
+                "file " + name + " has more than 256 MB; leave it out of 'files'");
+          }
+          return Files.readAllBytes(file);
+        });
   }
 
   @Override
   public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
-    inFolderOf(
+    withFile(
         name,
-        (files, file) -> {
-          files.write(file, position, bytes);
-          return file; // ignored, but an action must return a value
+        path -> {
+          try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(position);
+            file.write(bytes);
+            file.getFD().sync();
+            return path;
+          }
         });
   }
 
   @Override
   public void truncate(String name, long size) throws FaultNotInjected {
-    inFolderOf(
+    withFile(
         name,
-        (files, file) -> {
-          files.truncate(file, size);
-          return file; // ignored, as in write
+        path -> {
+          try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength(size);
+            file.getFD().sync();
+            return path;
+          }
         });
   }
 
+  /** Deletes all files and leaves empty folders, which some stores need to start. */
   @Override
   public int wipe() throws FaultNotInjected {
     int removed = 0;
     for (String prefix : foldersByPrefix.keySet()) {
-      removed += inFolderOf(prefix, (files, unusedName) -> files.wipe());
+      removed += withFile(prefix, DataFolderFiles::deleteContent);
     }
     return removed;
+  }
+
+  private static int deleteContent(Path folder) throws IOException {
+    int fileCount = fileNames(folder).size();
+    Folders.deleteUnless(folder, folder::equals);
+    return fileCount;
   }
 }

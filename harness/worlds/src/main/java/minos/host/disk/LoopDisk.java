@@ -163,17 +163,15 @@ public record LoopDisk(Path folder) {
   private void unmount() throws ClusterFailed {
     LocalProgram umount =
         LocalProgram.of("umount", folder.toString()).withEnvironment("LC_ALL", "C");
-    CommandResult[] lastResult = new CommandResult[1];
-    Polling.until(
-        COMMAND_TIMEOUT,
-        () -> {
-          lastResult[0] = umount.run(COMMAND_TIMEOUT);
-          return lastResult[0].succeeded() || !lastResult[0].output().contains("is busy");
-        });
-    if (!lastResult[0].succeeded()) {
+    CommandResult result =
+        Polling.lastResult(
+            COMMAND_TIMEOUT,
+            () -> umount.run(COMMAND_TIMEOUT),
+            it -> it.succeeded() || !it.output().contains("is busy"));
+    if (!result.succeeded()) {
       throw new ClusterFailed(
           "cannot unmount the disk of a node: %s; 'fuser -vm %s' shows the processes that use it"
-              .formatted(lastResult[0].output().strip(), folder));
+              .formatted(result.output().strip(), folder));
     }
   }
 

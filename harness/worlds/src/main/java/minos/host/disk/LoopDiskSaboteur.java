@@ -14,7 +14,7 @@ import minos.cluster.Saboteur;
 
 /**
  * Injects disk faults into a node from outside, through the {@link LoopDisk}s (file systems backed
- * by files) of all its data folders. In method names, "force" means fsync.
+ * by files) of all its data folders.
  */
 public final class LoopDiskSaboteur implements Saboteur {
   private static final String SLOW_PREFIX = "slow ";
@@ -47,40 +47,32 @@ public final class LoopDiskSaboteur implements Saboteur {
 
   /** Performs a command: report, full, fail, none (which heals), or "slow MILLIS". */
   @Override
-  public Report obey(String command) throws FaultNotInjected {
-    return switch (command) {
-      case "report" -> report();
-      case "full" -> fillDisk();
-      case "fail" -> failForce();
-      case "none" -> desist();
+  public synchronized Report obey(String command) throws FaultNotInjected {
+    switch (command) {
+      case "report" -> {}
+      case "full" -> fill();
+      case "fail" -> fail();
+      case "none" -> heal();
       default -> {
         if (!command.startsWith(SLOW_PREFIX)) {
           throw new FaultNotInjected(
               node.name() + " does not support '" + command + "', only disk faults");
         }
-        yield slowForces(Long.parseLong(command.substring(SLOW_PREFIX.length())));
+        slowDown(Long.parseLong(command.substring(SLOW_PREFIX.length())));
       }
-    };
+    }
+    return measureEffects();
   }
 
-  @Override
-  public synchronized Report fillDisk() throws FaultNotInjected {
+  private void fill() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
       disk.fill();
     }
     isFull = true;
     failureCount++;
-    return report();
   }
 
-  @Override
-  public synchronized Report desist() throws FaultNotInjected {
-    heal();
-    return report();
-  }
-
-  @Override
-  public synchronized Report report() throws FaultNotInjected {
+  private Report measureEffects() throws FaultNotInjected {
     boolean canTimeTestWrite = !slowDisks.isEmpty() && node.state() == Node.State.RUNNING;
     if (canTimeTestWrite && slowDisks.getFirst().isProbeWriteSlow()) {
       slowWriteCount++;
@@ -156,23 +148,19 @@ public final class LoopDiskSaboteur implements Saboteur {
     }
   }
 
-  @Override
-  public synchronized Report failForce() throws FaultNotInjected {
+  private void fail() throws FaultNotInjected {
     shutDown();
     if (probeWriteError().isEmpty()) {
       throw new FaultNotInjected(node.name() + ": its disk still works");
     }
     failureCount++;
-    return report();
   }
 
-  @Override
-  public synchronized Report slowForces(long millis) throws FaultNotInjected {
+  private void slowDown(long millis) throws FaultNotInjected {
     stopSlowDisks();
     for (LoopDisk disk : disks) {
       slowDisks.add(disk.slowDown(millis));
     }
-    return report();
   }
 
   private void stopSlowDisks() throws FaultNotInjected {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -109,6 +110,12 @@ record ClusterHosts(List<HostNode> nodes) {
       throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failureMessage());
     }
     return result.output();
+  }
+
+  /** Runs a script on each of these hosts concurrently; returns the outputs in their order. */
+  static List<String> runOnAll(List<Host> hosts, Function<Host, String> script)
+      throws FaultNotInjected {
+    return mapInParallel(hosts, host -> runOrFail(host, script.apply(host)));
   }
 
   /**

@@ -1,5 +1,8 @@
 package minos.host.net;
 
+import static minos.host.net.ClusterHosts.runOnAll;
+import static minos.host.net.ClusterHosts.runOrFail;
+
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Disturbance;
@@ -120,7 +124,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
   private void setRulesActive(boolean active) throws FaultNotInjected {
     String script = active ? PartitionScripts.activate() : PartitionScripts.deactivate();
-    ClusterHosts.mapInParallel(cluster.liveHosts(), node -> ClusterHosts.runOrFail(node, script));
+    runOnAll(cluster.liveHosts(), node -> script);
   }
 
   @Override
@@ -188,7 +192,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       return;
     }
     long startNanos = time.nanos();
-    ClusterHosts.runOrFail(node, PartitionScripts.activate() + rulesScript(node));
+    runOrFail(node, PartitionScripts.activate() + rulesScript(node));
     double millis = (time.nanos() - startNanos) / 1e6;
     restartNotes.add(
         "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
@@ -201,7 +205,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       if (!other.equals(moved)) {
         packetFaults.onStart(other);
         if (isPartitioned) {
-          ClusterHosts.runOrFail(other, rulesScript(other));
+          runOrFail(other, rulesScript(other));
         }
       }
     }
@@ -239,31 +243,29 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * agreed time, since shells may start slowly on a busy machine. Returns a line of evidence.
    */
   private String setRules(List<Host> liveHosts) throws FaultNotInjected {
-    boolean shareOneClock = liveHosts.stream().allMatch(Host::sharesClock);
-    if (!shareOneClock) {
-      ClusterHosts.mapInParallel(
-          liveHosts, node -> ClusterHosts.runOrFail(node, PartitionScripts.activate()));
+    double spreadMillis;
+    if (liveHosts.stream().allMatch(Host::sharesClock)) {
+      long readyMicros =
+          HostClock.latest(runWithTimestamps(liveHosts, node -> PartitionScripts.activate()));
+      String barrierScript = HostClock.sleepUntilScript(readyMicros + SHELL_STARTUP_MICROS);
+      spreadMillis =
+          HostClock.spreadMillis(
+              runWithTimestamps(liveHosts, node -> barrierScript + rulesScript(node)));
+    } else {
+      runOnAll(liveHosts, node -> PartitionScripts.activate());
       long startNanos = time.nanos();
-      ClusterHosts.mapInParallel(
-          liveHosts, node -> ClusterHosts.runOrFail(node, rulesScript(node)));
-      return "rules set on %s within %.1f ms"
-          .formatted(names(liveHosts), (time.nanos() - startNanos) / 1e6);
+      runOnAll(liveHosts, this::rulesScript);
+      spreadMillis = (time.nanos() - startNanos) / 1e6;
     }
-    List<Long> readyTimes =
-        ClusterHosts.mapInParallel(
-            liveHosts, node -> runWithTimestamp(node, PartitionScripts.activate()));
-    String barrierScript =
-        HostClock.sleepUntilScript(HostClock.latest(readyTimes) + SHELL_STARTUP_MICROS);
-    List<Long> doneTimes =
-        ClusterHosts.mapInParallel(
-            liveHosts, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
-    return "rules set on %s within %.1f ms"
-        .formatted(names(liveHosts), HostClock.spreadMillis(doneTimes));
+    return "rules set on %s within %.1f ms".formatted(names(liveHosts), spreadMillis);
   }
 
-  /** Runs a script, and returns the host's time at its end, in microseconds. */
-  private static long runWithTimestamp(Host node, String script) throws FaultNotInjected {
-    return HostClock.parseMicros(ClusterHosts.runOrFail(node, script + HostClock.PRINT_TIME));
+  /** Runs a script on each host, and returns each host's time at its end, in microseconds. */
+  private static List<Long> runWithTimestamps(List<Host> hosts, Function<Host, String> script)
+      throws FaultNotInjected {
+    return ClusterHosts.mapInParallel(
+        hosts,
+        node -> HostClock.parseMicros(runOrFail(node, script.apply(node) + HostClock.PRINT_TIME)));
   }
 
   private String rulesScript(Host node) {
@@ -291,34 +293,23 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * the grudge says.
    */
   private List<String> verifyLinks(List<Host> liveHosts) throws FaultNotInjected {
-    PartitionVerifier[] lastVerifier = {PartitionVerifier.NONE};
-    boolean proven =
-        Polling.until(
+    PartitionVerifier verifier =
+        Polling.lastResult(
             PROOF_TIMEOUT,
-            () -> {
-              sendProbes(liveHosts);
-              lastVerifier[0] =
-                  PartitionVerifier.of(
-                      names(liveHosts), sourceAddresses(), readCounters(liveHosts));
-              return lastVerifier[0].unprovenLinks(activeGrudge).isEmpty();
-            });
-    if (!proven) {
-      throw new FaultNotInjected(lastVerifier[0].failureMessage(activeGrudge));
+            () -> probeLinks(liveHosts),
+            it -> it.unprovenLinks(activeGrudge).isEmpty());
+    if (!verifier.unprovenLinks(activeGrudge).isEmpty()) {
+      throw new FaultNotInjected(verifier.failureMessage(activeGrudge));
     }
-    return lastVerifier[0].observations(activeGrudge);
+    return verifier.observations(activeGrudge);
   }
 
-  private void sendProbes(List<Host> liveHosts) throws FaultNotInjected {
-    ClusterHosts.mapInParallel(
-        liveHosts,
-        node ->
-            ClusterHosts.runOrFail(
-                node, PartitionScripts.probe(peerAddresses(node), activeGrudge.manner())));
+  private PartitionVerifier probeLinks(List<Host> liveHosts) throws FaultNotInjected {
+    runOnAll(liveHosts, node -> PartitionScripts.probe(peerAddresses(node), activeGrudge.manner()));
     if (activeGrudge.namesClients()) {
-      for (Host node : liveHosts) {
-        probeAsClient(node);
-      }
+      liveHosts.forEach(HostNetwork::probeAsClient);
     }
+    return PartitionVerifier.of(names(liveHosts), sourceAddresses(), readCounters(liveHosts));
   }
 
   /**
@@ -351,9 +342,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   /** The packet counters, by the receiver's name and then by the sender's address. */
   private Map<String, Map<String, Counter>> readCounters(List<Host> liveHosts)
       throws FaultNotInjected {
-    List<String> outputs =
-        ClusterHosts.mapInParallel(
-            liveHosts, node -> ClusterHosts.runOrFail(node, PartitionScripts.readCounters()));
+    List<String> outputs = runOnAll(liveHosts, node -> PartitionScripts.readCounters());
     Map<String, Map<String, Counter>> byReceiver = new TreeMap<>();
     for (int i = 0; i < outputs.size(); i++) {
       Host node = liveHosts.get(i);

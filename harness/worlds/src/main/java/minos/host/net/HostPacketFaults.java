@@ -50,13 +50,11 @@ final class HostPacketFaults {
     ClusterHosts.mapInParallel(liveHosts, this::applyRules);
     List<String> observations = new ArrayList<>();
     observations.add(disturbance + ", made by " + mechanism(disturbance.trouble()));
-    ClusterHosts.mapInParallel(
+    ClusterHosts.runOnAll(
         liveHosts,
-        node -> {
-          Set<String> affectedPeers = strengthByPeer(node, liveHosts).keySet();
-          return ClusterHosts.runOrFail(
-              node, PacketFaultScripts.sendTestPackets(disturbance.trouble(), affectedPeers));
-        });
+        node ->
+            PacketFaultScripts.sendTestPackets(
+                disturbance.trouble(), strengthByPeer(node, liveHosts).keySet()));
     List<String> effects = new ArrayList<>();
     for (Host node : liveHosts) {
       effects.addAll(verifyEffect(node, liveHosts, disturbance.trouble()));

@@ -11,16 +11,13 @@ import minos.host.net.PartitionScripts.Counter;
  * no I/O.
  */
 record PartitionVerifier(List<Direction> directions) {
-  static final PartitionVerifier NONE = new PartitionVerifier(List.of());
 
   /**
    * One direction of a link.
    *
-   * @param packets packets that arrived at the target since its rules were set
-   * @param isDropping whether the target's rule drops them
-   * @param rejected packets that were answered by a reset
+   * @param counter what the target's rule has counted since the rules were set
    */
-  record Direction(String source, String target, long packets, boolean isDropping, long rejected) {
+  record Direction(String source, String target, Counter counter) {
     String label() {
       return source + " to " + target;
     }
@@ -46,9 +43,7 @@ record PartitionVerifier(List<Direction> directions) {
           Counter counter =
               countersAtTarget.getOrDefault(
                   address, new Counter(/* packets= */ 0, /* isDropping= */ false));
-          directions.add(
-              new Direction(
-                  source, target, counter.packets(), counter.isDropping(), counter.rejected()));
+          directions.add(new Direction(source, target, counter));
         }
       }
     }
@@ -56,13 +51,7 @@ record PartitionVerifier(List<Direction> directions) {
     for (String source : nodes) {
       Counter counter = dropsToClients.get(addresses.getOrDefault(source, ""));
       if (counter != null) {
-        directions.add(
-            new Direction(
-                source,
-                Grudge.CLIENTS,
-                counter.packets(),
-                counter.isDropping(),
-                counter.rejected()));
+        directions.add(new Direction(source, Grudge.CLIENTS, counter));
       }
     }
     return new PartitionVerifier(List.copyOf(directions));
@@ -90,12 +79,14 @@ record PartitionVerifier(List<Direction> directions) {
     List<ProofGap> gaps = new ArrayList<>();
     for (Direction direction : directions) {
       boolean shouldBeCut = grudge.cuts(direction.source(), direction.target());
-      if (direction.isDropping() != shouldBeCut) {
+      if (direction.counter.isDropping() != shouldBeCut) {
         String mismatch = shouldBeCut ? " should be cut but is open" : " is cut but should be open";
         gaps.add(new ProofGap(direction.label() + mismatch, /* lacksProbes= */ false));
-      } else if (direction.packets() <= 0) {
+      } else if (direction.counter.packets() <= 0) {
         gaps.add(new ProofGap(direction.label() + ": no packet arrived", /* lacksProbes= */ true));
-      } else if (shouldBeCut && expectsResets(grudge, direction) && direction.rejected() <= 0) {
+      } else if (shouldBeCut
+          && expectsResets(grudge, direction)
+          && direction.counter.rejected() <= 0) {
         gaps.add(
             new ProofGap(direction.label() + ": no connection was reset", /* lacksProbes= */ true));
       }
@@ -121,9 +112,12 @@ record PartitionVerifier(List<Direction> directions) {
     for (Direction direction : directions) {
       if (grudge.cuts(direction.source(), direction.target())) {
         String resets =
-            expectsResets(grudge, direction) ? ", %d reset".formatted(direction.rejected()) : "";
+            expectsResets(grudge, direction)
+                ? ", %d reset".formatted(direction.counter.rejected())
+                : "";
         lines.add(
-            "%s: %d packets dropped%s".formatted(direction.label(), direction.packets(), resets));
+            "%s: %d packets dropped%s"
+                .formatted(direction.label(), direction.counter.packets(), resets));
       } else {
         open.add(direction.label());
       }

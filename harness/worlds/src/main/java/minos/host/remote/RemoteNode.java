@@ -34,18 +34,16 @@ public class RemoteNode extends HostNode implements HasFiles {
    * @param localFolder a local folder for the node's temporary files
    */
   public RemoteNode(RemoteHost host, Path localFolder) throws IOException {
-    this(host, new RemoteOutput(host, localFolder.resolve(host.name() + ".log")), localFolder);
+    this(
+        host,
+        new RemoteProcess(host, new RemoteOutput(host, localFolder.resolve(host.name() + ".log"))),
+        localFolder);
   }
 
-  private RemoteNode(RemoteHost host, RemoteOutput output, Path localFolder) {
-    this(host, output, new RemoteProcess(host, output), localFolder);
-  }
-
-  private RemoteNode(
-      RemoteHost host, RemoteOutput output, RemoteProcess process, Path localFolder) {
+  private RemoteNode(RemoteHost host, RemoteProcess process, Path localFolder) {
     super(host, process);
     this.remoteHost = host;
-    this.output = output;
+    this.output = process.output;
     this.process = process;
     this.tempFile = localFolder.resolve(host.name() + ".file");
     this.assertions =

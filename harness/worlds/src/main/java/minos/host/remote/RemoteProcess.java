@@ -15,7 +15,7 @@ final class RemoteProcess implements ServerProcess {
   private static final int CRASH_REASON_SEARCH_BYTES = 16_384;
 
   private final RemoteHost host;
-  private final RemoteOutput output;
+  final RemoteOutput output;
   private volatile Optional<ServerLaunch> launchSpec = Optional.empty();
 
   RemoteProcess(RemoteHost host, RemoteOutput output) {

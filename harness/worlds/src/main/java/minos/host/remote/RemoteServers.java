@@ -162,12 +162,8 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
    */
   @Override
   public List<String> closedPorts(ServerLocation internal, ServerLocation external) {
-    return internal.ports().entrySet().stream()
-        .filter(port -> !internal.optionalPorts().contains(port.getKey()))
-        .filter(
-            port -> !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
-        .map(port -> port.getKey() + " (" + port.getValue() + ")")
-        .toList();
+    RemoteHost host = node(internal.node()).host();
+    return internal.closedPorts(port -> host.canConnectTo(internal.address(), port));
   }
 
   @Override

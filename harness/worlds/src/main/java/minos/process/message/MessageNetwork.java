@@ -35,11 +35,6 @@ public final class MessageNetwork implements Network {
       new DelayDistribution(
           100 * MICROSECOND, 500 * MICROSECOND, /* tailProbability= */ 0.01, 5 * MILLISECOND);
 
-  /** The delay of a corrupted message that is retransmitted. */
-  private static final DelayDistribution RETRANSMIT_DELAY =
-      new DelayDistribution(
-          200 * MILLISECOND, 400 * MILLISECOND, /* tailProbability= */ 0, 400 * MILLISECOND);
-
   private final Time time;
   private final List<String> nodes;
   private final Optional<Latency> latency;
@@ -72,7 +67,7 @@ public final class MessageNetwork implements Network {
     this.log = log;
     this.scriptedFaults =
         new MessageDeliveryFaults(latency.map(Latency::mishaps).orElse(List.of()));
-    this.links = new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' own network");
+    this.links = new FaultyLinks(nodes, time::nanos, "Minos' own network");
   }
 
   /** Adds a receiver for all messages to this name. */

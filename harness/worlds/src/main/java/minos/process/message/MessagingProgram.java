@@ -19,6 +19,7 @@ import minos.process.ProcessTree;
 import minos.process.ProgramOutput;
 import minos.process.ProtocolViolations;
 import minos.process.RunningProgram;
+import minos.process.message.MessageProtocol.Interpretation;
 import minos.time.Time;
 
 /**
@@ -34,7 +35,9 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   private static final int MESSAGE_OVERHEAD_BYTES = 200;
 
   private final String node;
-  private final MessagingLauncher launcher;
+  private final MessageProtocol protocol;
+  private final MessageNetwork network;
+  private final Time time;
   private final ProtocolViolations violations;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
   private final Semaphore freeBytes = new Semaphore(MAX_PENDING_BYTES);
@@ -47,44 +50,35 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   private final List<ObjectNode> queuedUntilReady = new ArrayList<>();
 
   /**
-   * Starts the programs of a cluster.
+   * Starts the program.
    *
    * @param userCommand the command as the user gave it
-   * @param outputFiles files for their standard streams
    */
-  record MessagingLauncher(
+  MessagingProgram(
+      String node,
       MessageProtocol protocol,
       MessageNetwork network,
       Time time,
       List<String> userCommand,
-      ProgramOutput outputFiles)
-      implements Launcher {
-    @Override
-    public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
-      return new MessagingProgram(node, this, violations);
-    }
-  }
-
-  private MessagingProgram(String node, MessagingLauncher launcher, ProtocolViolations violations)
+      ProgramOutput outputFiles,
+      ProtocolViolations violations)
       throws IOException {
     this.node = node;
-    this.launcher = launcher;
+    this.protocol = protocol;
+    this.network = network;
+    this.time = time;
     this.violations = violations;
-    this.floodDetector = new FloodDetector(launcher.time()::nanos);
-    boolean usesDatagrams =
-        launcher.protocol().transport() == MessageProtocol.TransportKind.DATAGRAMS;
+    this.floodDetector = new FloodDetector(time::nanos);
+    boolean usesDatagrams = protocol.transport() == MessageProtocol.TransportKind.DATAGRAMS;
     Optional<DatagramTransport> socket =
         usesDatagrams ? Optional.of(new DatagramTransport(node, this)) : Optional.empty();
     OptionalInt port =
         socket.isPresent() ? OptionalInt.of(socket.get().port()) : OptionalInt.empty();
     try {
-      List<String> command = launcher.protocol().command(launcher.userCommand(), node, port);
+      List<String> command = protocol.command(userCommand, node, port);
       processTree =
           ProcessTree.start(
-              LocalProgram.of(command),
-              launcher.outputFiles(),
-              node,
-              /* logsStdout= */ usesDatagrams);
+              LocalProgram.of(command), outputFiles, node, /* logsStdout= */ usesDatagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;
@@ -93,8 +87,8 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         socket.isPresent()
             ? socket.get()
             : new LineTransport(node, processTree.stdout(), processTree.stdin(), this);
-    launcher.network().register(node, this::deliver);
-    launcher.protocol().firstMessage(node).ifPresent(transport::send);
+    network.register(node, this::deliver);
+    protocol.firstMessage(node).ifPresent(transport::send);
   }
 
   @Override
@@ -109,7 +103,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
 
   @Override
   public String notReadyReason() {
-    return launcher.protocol().notReadyReason();
+    return protocol.notReadyReason();
   }
 
   @Override
@@ -125,27 +119,25 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     freeBytes.acquireUninterruptibly(costBytes);
     try {
       if (JSON.readTree(message) instanceof ObjectNode object) {
-        launcher
-            .time()
-            .after(
-                /* delayNanos= */ 0,
-                () -> {
-                  freeBytes.release(costBytes);
-                  handleMessage(object);
-                });
+        time.after(
+            /* delayNanos= */ 0,
+            () -> {
+              freeBytes.release(costBytes);
+              handleMessage(object);
+            });
         return;
       }
     } catch (IOException e) {
       // Not JSON: reported below as a violation.
     }
     freeBytes.release(costBytes);
-    boolean usesStdout = launcher.protocol().transport() == MessageProtocol.TransportKind.LINES;
+    boolean usesStdout = protocol.transport() == MessageProtocol.TransportKind.LINES;
     String hint = usesStdout ? " (write logs to standard error)" : "";
     onViolation("sent something that is not a JSON object%s: %s".formatted(hint, excerpt(message)));
   }
 
   private void deliver(ObjectNode message) {
-    if (ready.isDone() || launcher.protocol().canDeliverBeforeReady(message)) {
+    if (ready.isDone() || protocol.canDeliverBeforeReady(message)) {
       transport.send(message);
     } else {
       queuedUntilReady.add(message);
@@ -153,17 +145,17 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   }
 
   private void handleMessage(ObjectNode message) {
-    switch (launcher.protocol().interpret(node, message)) {
-      case MessageProtocol.Interpretation.Ready() -> {
+    switch (protocol.interpret(node, message)) {
+      case Interpretation.Ready() -> {
         ready.complete(true);
         queuedUntilReady.forEach(transport::send);
         queuedUntilReady.clear();
       }
-      case MessageProtocol.Interpretation.Reply(ObjectNode answer) -> transport.send(answer);
-      case MessageProtocol.Interpretation.Invalid(String why) ->
+      case Interpretation.Reply(ObjectNode answer) -> transport.send(answer);
+      case Interpretation.Invalid(String why) ->
           onViolation(why + ": " + excerpt(toJsonBytes(message)));
-      case MessageProtocol.Interpretation.Forward(List<String> targets) ->
-          targets.forEach(target -> launcher.network().send(node, target, message));
+      case Interpretation.Forward(List<String> targets) ->
+          targets.forEach(target -> network.send(node, target, message));
     }
   }
 
@@ -187,7 +179,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
 
   @Override
   public void releaseResources() {
-    launcher.network().unregister(node);
+    network.unregister(node);
     transport.close();
     ready.complete(false);
     hasEnded.set(true);

@@ -13,16 +13,16 @@ import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Network;
-import minos.cluster.Node;
 import minos.cluster.ServerExit;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.local.MachineLoad;
 import minos.process.ClusterPrograms;
+import minos.process.ProtocolViolations;
+import minos.process.RunningProgram;
 import minos.time.Time;
 import minos.time.WallClock;
 
 /** A cluster of programs on this machine that exchange messages through Minos. */
-public final class MessagingProgramCluster implements Cluster {
+public final class MessagingProgramCluster extends ClusterPrograms implements Cluster {
   /**
    * Teaching implementations can be slow to elect a new leader; Maelstrom's own Raft takes up to 4
    * s.
@@ -33,23 +33,16 @@ public final class MessagingProgramCluster implements Cluster {
   private final List<String> userCommand;
   private final MessageLog log;
   private final MessageNetwork messageNetwork;
-  private final ClusterPrograms programs;
 
   private MessagingProgramCluster(MessageProtocol protocol, Setup setup, Path folder, Time time) {
+    super(setup.nodes(), setup.logs(), folder, time);
     this.protocol = protocol;
     this.userCommand = setup.deployment().program();
     this.log = new MessageLog(folder);
     log.logStart(time.nanos(), WallClock.now());
     this.messageNetwork =
         new MessageNetwork(time, setup.nodes(), setup.deployment().latency(), setup.seed(), log);
-    this.programs =
-        new ClusterPrograms(
-            setup,
-            folder,
-            time,
-            outputFiles ->
-                new MessagingProgram.MessagingLauncher(
-                    protocol, messageNetwork, time, userCommand, outputFiles));
+
     protocol.beforeStart(messageNetwork);
   }
 
@@ -62,9 +55,9 @@ public final class MessagingProgramCluster implements Cluster {
   public static MessagingProgramCluster start(MessageProtocol protocol, Setup setup, Time time)
       throws ClusterFailed {
     MessagingProgramCluster cluster =
-        new MessagingProgramCluster(protocol, setup, ClusterPrograms.createFolder(), time);
+        new MessagingProgramCluster(protocol, setup, createFolder(), time);
     try {
-      cluster.programs.start(setup.nodes());
+      cluster.start(setup.nodes());
       return cluster;
     } catch (RuntimeException e) {
       cluster.close();
@@ -81,8 +74,9 @@ public final class MessagingProgramCluster implements Cluster {
   }
 
   @Override
-  public List<Node> nodes() {
-    return programs.nodes();
+  protected RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
+    return new MessagingProgram(
+        node, protocol, messageNetwork, time, userCommand, outputFiles, violations);
   }
 
   @Override
@@ -132,28 +126,8 @@ public final class MessagingProgramCluster implements Cluster {
   }
 
   @Override
-  public List<String> deaths() {
-    return programs.failureDescriptions();
-  }
-
-  @Override
-  public List<ServerExit> exits() {
-    return programs.exits();
-  }
-
-  @Override
   public Duration takeover() {
     return FAILOVER_TIME;
-  }
-
-  @Override
-  public Optional<String> overload() {
-    return MachineLoad.local().filter(MachineLoad::isHeavy).map(MachineLoad::toString);
-  }
-
-  @Override
-  public boolean isExtinct() {
-    return programs.haveAllDied();
   }
 
   @Override
@@ -161,13 +135,13 @@ public final class MessagingProgramCluster implements Cluster {
     log.close();
     Files.createDirectories(target);
     log.copyTo(target);
-    programs.copyOutput(target);
+    copyOutput(target);
   }
 
   @Override
   public void close() {
-    programs.killAll();
+    killAll();
     log.close();
-    programs.close();
+    super.close();
   }
 }

@@ -22,23 +22,19 @@ import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Network;
-import minos.cluster.Node;
-import minos.cluster.ServerExit;
 import minos.cluster.StartProgress;
 import minos.cluster.StoredFiles;
 import minos.cluster.SystemUnderTest.Setup;
-import minos.host.ServerNode;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
-import minos.host.disk.VolumeFiles;
+import minos.host.disk.DataFolderFiles;
 import minos.host.syscall.ProcessSupervisor;
 import minos.local.Folders;
 import minos.local.FreePorts;
 import minos.local.MachineLoad;
 import minos.local.ProcFolder;
 import minos.process.ClusterPrograms;
-import minos.process.ProgramOutput;
 import minos.process.ProtocolViolations;
 import minos.process.RunningProgram;
 import minos.process.message.MessageLog;
@@ -46,7 +42,7 @@ import minos.sighting.SightingLog;
 import minos.time.Time;
 
 /** Unmodified servers that run as local processes, with a TCP relay between them. */
-public final class RelayedServers implements Servers {
+public final class RelayedServers extends ClusterPrograms implements Servers {
   private static final int IP_OCTET_VALUES = 250;
   private static final int PORT_TRIES = 100;
 
@@ -58,13 +54,13 @@ public final class RelayedServers implements Servers {
 
   private final Map<String, ServerLocation> locationsByNode = new LinkedHashMap<>();
   private final Setup setup;
-  private final ClusterPrograms programs;
+
   private final TcpRelay relay;
   private final MessageLog messageLog;
   private final RelayedMessageLog relayLog;
   private final Function<String, ServerPlan> plans;
   private final ServerSupervisors supervisors;
-  private final Time time;
+  private final Set<String> launched = ConcurrentHashMap.newKeySet();
   private final boolean usesRelayPorts;
 
   /** This cluster's index within the Minos process. */
@@ -81,16 +77,23 @@ public final class RelayedServers implements Servers {
       Time time,
       Function<String, ServerPlan> plans)
       throws IOException {
+    super(setup.nodes(), setup.logs(), folder, time);
     this.setup = setup;
-    this.time = time;
-    for (String node : setup.nodes()) {
-      locationsByNode.put(node, allocateLocation(node, folder, plans.apply(node).ports()));
-    }
     this.plans = plans;
     this.usesRelayPorts = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesRelayPorts);
-    this.supervisors =
-        new ServerSupervisors(setup, supervision, folder, locations(), plans, this::redirect);
-    this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
+    try {
+      for (String node : setup.nodes()) {
+        locationsByNode.put(node, allocateLocation(node, folder, plans.apply(node).ports()));
+      }
+      this.supervisors =
+          new ServerSupervisors(setup, supervision, folder, locations(), plans, this::redirect);
+    } catch (IOException e) {
+      super.close();
+      throw e;
+    }
+    setup
+        .nodes()
+        .forEach(node -> supervisors.fileSupervisor(node).ifPresent(it -> supervise(node, it)));
     this.messageLog = new MessageLog(folder);
     this.relayLog = new RelayedMessageLog(messageLog, time, setup.nodes(), supervisors.sightings);
     this.relay =
@@ -99,61 +102,46 @@ public final class RelayedServers implements Servers {
             setup.nodes(),
             setup.deployment().latency(),
             setup.seed(),
-            new ConnectionOwners(programs::pidsByNode),
+            new ConnectionOwners(this::pidsByNode),
             relayLog);
   }
 
-  private final class ServerLauncher implements RunningProgram.Launcher {
-    private final ProgramOutput output;
-    private final Set<String> launched = ConcurrentHashMap.newKeySet();
+  @Override
+  protected RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
+    ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
+    boolean isRestart = !launched.add(node);
+    boolean wasWiped = isRestart && Folders.children(location.dataFolder()).isEmpty();
+    return new ServerProgram(
+        location,
+        supervisors.prepareLaunch(node, plans.apply(node).launch().prepare(location, locations())),
+        startTimeoutOf(node),
+        time,
+        outputFiles,
+        () -> {
+          relay.ports().refreshLinksTo(node);
+          // Treat the initialization of a wiped disk as durable, as at cluster startup.
+          if (wasWiped) {
+            supervisors.syncAll(node);
+          }
+        });
+  }
 
-    ServerLauncher(ProgramOutput output) {
-      this.output = output;
-    }
+  @Override
+  protected StoredFiles files(String node) throws FaultNotInjected {
+    ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
+    supervisors.fileSupervisor(node).ifPresent(ProcessSupervisor::expectExternalChanges);
+    return DataFolderFiles.of(
+        location.dataFolder(), plans.apply(node).fileKindMatcher().apply(location));
+  }
 
-    @Override
-    public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
-      ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
-      boolean isRestart = !launched.add(node);
-      boolean wasWiped = isRestart && Folders.children(location.dataFolder()).isEmpty();
-      return new ServerProgram(
-          location,
-          supervisors.prepareLaunch(
-              node, plans.apply(node).launch().prepare(location, locations())),
-          startTimeout(node),
-          time,
-          output,
-          () -> {
-            relay.ports().refreshLinksTo(node);
-            // Treat the initialization of a wiped disk as durable, as at cluster startup.
-            if (wasWiped) {
-              supervisors.syncAll(node);
-            }
-          });
-    }
+  @Override
+  protected Duration startTimeoutOf(String node) {
+    return plans.apply(node).startTimeout().plus(extraStartTime);
+  }
 
-    @Override
-    public Optional<ProcessSupervisor> supervisor(String node) {
-      return supervisors.fileSupervisor(node);
-    }
-
-    @Override
-    public StoredFiles files(String node) throws FaultNotInjected {
-      ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
-      supervisor(node).ifPresent(ProcessSupervisor::expectExternalChanges);
-      return new VolumeFiles(
-          location.dataFolder(), plans.apply(node).fileKindMatcher().apply(location));
-    }
-
-    @Override
-    public Duration startTimeout(String node) {
-      return plans.apply(node).startTimeout().plus(extraStartTime);
-    }
-
-    @Override
-    public boolean shouldRestart(String node) {
-      return plans.apply(node).shouldRestart();
-    }
+  @Override
+  protected boolean shouldRestart(String node) {
+    return plans.apply(node).shouldRestart();
   }
 
   private ServerLocation allocateLocation(String node, Path folder, List<ServerPort> ports)
@@ -220,7 +208,7 @@ public final class RelayedServers implements Servers {
       throws ClusterFailed {
     RelayedServers servers;
     try {
-      servers = new RelayedServers(setup, supervision, ClusterPrograms.createFolder(), time, plans);
+      servers = new RelayedServers(setup, supervision, createFolder(), time, plans);
     } catch (IOException e) {
       throw new ClusterFailed(
           "cannot allocate ports or folders for the servers: " + e.getMessage(), e);
@@ -237,26 +225,11 @@ public final class RelayedServers implements Servers {
   /** Returns when the servers accept connections. */
   @Override
   public void start(List<String> nodes, StartProgress progress) throws ClusterFailed {
-    programs.start(nodes);
-  }
-
-  @Override
-  public ServerNode node(String name) {
-    return programs.node(name);
+    start(nodes);
   }
 
   public List<ServerLocation> locations() {
     return List.copyOf(locationsByNode.values());
-  }
-
-  @Override
-  public void requireRunning() throws ClusterFailed {
-    programs.requireNoFailure();
-  }
-
-  @Override
-  public ClusterFailed notReadyError(String node, String why) {
-    return programs.failure(node, why);
   }
 
   private void openLinks() throws IOException {
@@ -289,21 +262,6 @@ public final class RelayedServers implements Servers {
       }
     }
     return OptionalInt.empty();
-  }
-
-  @Override
-  public List<Node> nodes() {
-    return programs.nodes();
-  }
-
-  @Override
-  public Map<Capability, String> prepareClocks(List<String> nodes) {
-    try {
-      programs.requireShiftableClocks(nodes);
-      return Map.of();
-    } catch (FaultNotInjected e) {
-      return Map.of(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
-    }
   }
 
   /** Marks everything written during setup as durable, as if an operator had called sync. */
@@ -352,27 +310,12 @@ public final class RelayedServers implements Servers {
     return MachineLoad.local();
   }
 
-  @Override
-  public List<String> deaths() {
-    return programs.failureDescriptions();
-  }
-
-  @Override
-  public List<ServerExit> exits() {
-    return programs.exits();
-  }
-
   /** The files that the servers leave behind: core dumps and data folders. */
   @Override
   public Map<String, Path> remains() {
-    Map<String, Path> paths = new TreeMap<>(programs.coreDumps());
+    Map<String, Path> paths = new TreeMap<>(coreDumps());
     locationsByNode.forEach((node, location) -> paths.put(node, location.dataFolder()));
     return paths;
-  }
-
-  @Override
-  public boolean isExtinct() {
-    return programs.haveAllDied();
   }
 
   @Override
@@ -380,7 +323,7 @@ public final class RelayedServers implements Servers {
     relayLog.close();
     Files.createDirectories(target);
     messageLog.copyTo(target);
-    programs.copyOutput(target);
+    copyOutput(target);
     for (ServerLocation location : locationsByNode.values()) {
       ServerLogCollector.copy(
           plans.apply(location.node()).logs().apply(location), target.resolve(location.node()));
@@ -389,10 +332,10 @@ public final class RelayedServers implements Servers {
 
   @Override
   public void close() {
-    programs.killAll();
+    killAll();
     supervisors.close();
     relay.close();
     relayLog.close();
-    programs.close();
+    super.close();
   }
 }

@@ -88,8 +88,7 @@ public final class ServerSupervisors implements AutoCloseable {
             && (!Collections.disjoint(setup.needs(), RELAY_FAULTS)
                 || setup.deployment().latency().isPresent());
     // Servers that are given some of the relay's ports may still connect to real ones. If their
-    // file
-    // calls are intercepted anyway, connect() also opens or closes a relay port just in time.
+    // file calls are intercepted anyway, connect() also opens or closes a relay port just in time.
     boolean needsConnectIntercepted = needsRelay || (usesRelayPorts && watchesFiles);
     boolean shouldRedirect =
         supervision != Supervision.NONE

@@ -54,10 +54,6 @@ final class TcpRelay implements Network, AutoCloseable {
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
-  /** Uniform between 200 and 400 ms. */
-  private static final DelayDistribution RETRANSMIT_DELAY =
-      new DelayDistribution(200_000_000, 400_000_000, /* tailProbability= */ 0, 400_000_000);
-
   private final Time time;
   private final List<String> nodes;
   private final Optional<Latency> latency;
@@ -98,8 +94,7 @@ final class TcpRelay implements Network, AutoCloseable {
     this.latency = latency;
     this.seed = seed;
     this.socketOwners = socketOwners;
-    this.links =
-        new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' relay between them");
+    this.links = new FaultyLinks(nodes, time::nanos, "Minos' relay between them");
   }
 
   RelayPorts ports() {
@@ -276,7 +271,8 @@ final class TcpRelay implements Network, AutoCloseable {
         if (isDropped && packetFaultIs(Trouble.HOLD) && links.isOpen(source, target)) {
           return new Delivery.Held(holdLatch);
         }
-        long extraNanos = isDropped ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
+        long extraNanos =
+            isDropped ? DelayDistribution.RETRANSMISSION.draw(random) : copyDelays.getFirst();
         maxDelayNanos = Math.max(maxDelayNanos, extraNanos);
       }
       return new Delivery.Delayed(maxDelayNanos + latency.map(it -> it.draw(random)).orElse(0L));
