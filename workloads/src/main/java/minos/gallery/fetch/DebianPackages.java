@@ -1,5 +1,8 @@
 package minos.gallery.fetch;
 
+import static minos.gallery.fetch.RegistryClient.APT_GET;
+import static minos.gallery.fetch.RegistryClient.DPKG_DEB;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +21,6 @@ import minos.local.Folders;
  * @param aptFolder the folder for the release's package lists
  */
 record DebianPackages(Path aptFolder, String release, RegistryClientRunner runner) {
-  static final RegistryClient APT_GET =
-      new RegistryClient(
-          "apt-get",
-          RegistryClient.FETCHING_PROGRESS_LABEL,
-          "this store needs a machine with Debian, or a container with it");
-  private static final RegistryClient DPKG_DEB =
-      new RegistryClient(
-          "dpkg-deb",
-          "unpacking the store",
-          "this store needs a machine with Debian, or a container with it");
 
   /** What apt prints for a package that it would install: {@code Inst redis (5:7.0.15-1 ...)}. */
   private static final Pattern INSTALL_LINE = Pattern.compile("Inst (\\S+) \\((\\S+) .*");

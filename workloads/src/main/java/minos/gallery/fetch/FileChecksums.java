@@ -8,52 +8,33 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import minos.local.Folders;
 import minos.text.Sha256;
 
-/**
- * SHA-256 checksums of all files in a folder.
- *
- * @param files the checksum for each relative path
- */
-record FileChecksums(Map<String, String> files) {
+/** The checksums of all files in a folder, as {@code sha256sum} prints them. */
+final class FileChecksums {
+  private static final String SEPARATOR = "  ";
 
-  static FileChecksums compute(Path folder) throws IOException {
-    Map<String, String> sums = new TreeMap<>();
-    for (Path file : Folders.files(folder)) {
+  private FileChecksums() {}
+
+  static String compute(Path folder) throws IOException {
+    StringBuilder lines = new StringBuilder();
+    for (Path file : Folders.files(folder).stream().sorted().toList()) {
       if (isFile(file)) {
-        sums.put(folder.relativize(file).toString(), checksum(file));
+        lines.append(checksum(file)).append(SEPARATOR).append(folder.relativize(file)).append('\n');
       }
     }
-    return new FileChecksums(sums);
-  }
-
-  /** Parses the {@code sha256sum} lines of {@link #text()}: checksum, two spaces, path. */
-  static FileChecksums parse(String text) {
-    return new FileChecksums(
-        text.lines()
-            .map(line -> line.split("  ", 2))
-            .filter(parts -> parts.length == 2)
-            .collect(Collectors.toMap(parts -> parts[1], parts -> parts[0])));
-  }
-
-  String text() {
-    return new TreeMap<>(files)
-        .entrySet().stream()
-            .map(file -> file.getValue() + "  " + file.getKey() + "\n")
-            .collect(Collectors.joining());
+    return lines.toString();
   }
 
   /** Returns the first file in the folder that is missing or modified, if any. */
-  Optional<String> firstChangedFile(Path folder) throws IOException {
-    for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
-      Path path = folder.resolve(file.getKey());
-      if (!isFile(path) || !checksum(path).equals(file.getValue())) {
-        return Optional.of(file.getKey());
+  static Optional<String> firstChangedFile(Path folder, String checksums) throws IOException {
+    for (String line : checksums.lines().filter(it -> it.contains(SEPARATOR)).toList()) {
+      String[] sumAndName = line.split(SEPARATOR, 2);
+      Path file = folder.resolve(sumAndName[1]);
+      if (!isFile(file) || !checksum(file).equals(sumAndName[0])) {
+        return Optional.of(sumAndName[1]);
       }
     }
     return Optional.empty();

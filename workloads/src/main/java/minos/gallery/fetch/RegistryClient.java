@@ -1,11 +1,34 @@
 package minos.gallery.fetch;
 
-/**
- * A program, such as {@code npm}, that fetches or prepares packages.
- *
- * @param progressLabel the progress text shown while it runs
- * @param installHint what to do if it is missing
- */
-record RegistryClient(String program, String progressLabel, String installHint) {
-  static final String FETCHING_PROGRESS_LABEL = "fetching the store";
+/** The programs that fetch or prepare packages. */
+enum RegistryClient {
+  APT_GET("apt-get", "this store needs a machine with Debian, or a container with it"),
+  DPKG_DEB("dpkg-deb", APT_GET.installHint, "unpacking the store"),
+  MAVEN("mvn", "install Maven (Debian: apt-get install maven)"),
+  NPM("npm", "install Node.js (Debian: apt-get install npm)"),
+  MICROMAMBA("micromamba", "install micromamba, mamba or conda (https://mamba.readthedocs.io)"),
+  MAMBA("mamba", MICROMAMBA.installHint),
+  CONDA("conda", MICROMAMBA.installHint),
+  JAVAC(
+      "javac",
+      "install a JDK 17 or later (Debian: apt-get install default-jdk)",
+      "compiling its server");
+
+  final String program;
+
+  /** What to do if the program is missing. */
+  final String installHint;
+
+  /** The progress text shown while it runs. */
+  final String progressLabel;
+
+  RegistryClient(String program, String installHint) {
+    this(program, installHint, "fetching the store");
+  }
+
+  RegistryClient(String program, String installHint, String progressLabel) {
+    this.program = program;
+    this.installHint = installHint;
+    this.progressLabel = progressLabel;
+  }
 }

@@ -46,9 +46,9 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
 
   /** Why a client cannot be used on this machine; empty if it can. */
   Optional<String> unavailableReason(RegistryClient client) {
-    return LocalProgram.find(client.program(), searchPath).isPresent()
+    return LocalProgram.find(client.program, searchPath).isPresent()
         ? Optional.empty()
-        : Optional.of(client.program() + " is missing: " + client.installHint());
+        : Optional.of(client.program + " is missing: " + client.installHint);
   }
 
   /**
@@ -65,7 +65,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
       throw new PackagesUnavailableException(missing.get());
     }
     LocalProgram program =
-        LocalProgram.of(LocalProgram.find(client.program(), searchPath).orElseThrow().toString())
+        LocalProgram.of(LocalProgram.find(client.program, searchPath).orElseThrow().toString())
             .withArguments(arguments)
             .inFolder(folder)
             .withEnvironment("PATH", searchPath)
@@ -74,17 +74,17 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
       return awaitOutput(client, program.start());
     } catch (IOException e) {
       throw new PackagesUnavailableException(
-          "cannot run " + client.program() + ": " + e.getMessage());
+          "cannot run " + client.program + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new PackagesUnavailableException(
-          "interrupted while " + client.program() + " was running");
+          "interrupted while " + client.program + " was running");
     }
   }
 
   private List<String> awaitOutput(RegistryClient client, Process process)
       throws IOException, InterruptedException, PackagesUnavailableException {
-    String step = client.progressLabel() + " with " + client.program();
+    String step = client.progressLabel + " with " + client.program;
     progress.at(step, /* progress= */ "");
     List<String> lines = new ArrayList<>();
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
@@ -98,7 +98,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
         }
       }
       if (process.waitFor() != 0) {
-        throw new PackagesUnavailableException(client.program() + " failed: " + errorLine(lines));
+        throw new PackagesUnavailableException(client.program + " failed: " + errorLine(lines));
       }
       return lines;
     } finally {

@@ -20,11 +20,6 @@ import minos.local.Folders;
  *     variable PATH
  */
 public record StoreCache(Path root, String searchPath) {
-  private static final RegistryClient COMPILER =
-      new RegistryClient(
-          "javac",
-          "compiling its server",
-          "install a JDK 17 or later (Debian: apt-get install default-jdk)");
 
   /**
    * The checksums of a version's fetched files. Written last, so it also marks the fetch as
@@ -50,23 +45,8 @@ public record StoreCache(Path root, String searchPath) {
     if (Files.exists(folder(store, packages).resolve(CHECKSUM_FILE))) {
       return Optional.empty();
     }
-    List<RegistryClient> clients = new ArrayList<>();
-    if (!packages.debian().isEmpty()) {
-      clients.add(DebianPackages.APT_GET);
-    }
-    if (!packages.maven().isEmpty()) {
-      clients.addAll(List.of(MavenPackages.CLIENT, COMPILER));
-    }
-    if (!packages.npm().isEmpty()) {
-      clients.add(NpmPackages.CLIENT);
-    }
     RegistryClientRunner runner = new RegistryClientRunner(searchPath, StartProgress.NONE);
-    if (!packages.conda().isEmpty()) {
-      clients.add(CondaPackages.installedOrDefaultClient(runner));
-    }
-    return clients.stream()
-        .flatMap(client -> runner.unavailableReason(client).stream())
-        .findFirst();
+    return new PackageFetcher(packages, runner).unavailableReason();
   }
 
   /**
@@ -141,8 +121,7 @@ public record StoreCache(Path root, String searchPath) {
   private static void requireUnchanged(Path folder)
       throws IOException, PackagesUnavailableException {
     Optional<String> changed =
-        FileChecksums.parse(Files.readString(folder.resolve(CHECKSUM_FILE)))
-            .firstChangedFile(folder);
+        FileChecksums.firstChangedFile(folder, Files.readString(folder.resolve(CHECKSUM_FILE)));
     if (changed.isPresent()) {
       throw new PackagesUnavailableException(
           "%s is not as it was fetched (wrong checksum); delete %s to fetch it again"
@@ -156,33 +135,15 @@ public record StoreCache(Path root, String searchPath) {
     Folders.delete(folder);
     Files.createDirectory(folder);
     try {
-      fetchInto(folder, packages, runner);
+      new PackageFetcher(packages, runner).fetchInto(folder, root.resolveSibling("apt"));
     } catch (IOException | PackagesUnavailableException e) {
       Folders.delete(folder);
       throw e;
     }
     Path temporaryChecksumFile = folder.resolveSibling(folder.getFileName() + "." + CHECKSUM_FILE);
-    Files.writeString(temporaryChecksumFile, FileChecksums.compute(folder).text());
+    Files.writeString(temporaryChecksumFile, FileChecksums.compute(folder));
     Files.move(
         temporaryChecksumFile, folder.resolve(CHECKSUM_FILE), StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner runner)
-      throws IOException, PackagesUnavailableException {
-    if (!packages.debian().isEmpty()) {
-      Path aptListsFolder = root.resolveSibling("apt").resolve(packages.release());
-      new DebianPackages(aptListsFolder, packages.release(), runner)
-          .fetch(packages.debian(), packages.version(), folder);
-    }
-    if (!packages.maven().isEmpty()) {
-      MavenPackages.fetch(packages.maven(), folder, runner);
-    }
-    if (!packages.npm().isEmpty()) {
-      NpmPackages.fetch(packages.npm(), folder, runner);
-    }
-    if (!packages.conda().isEmpty()) {
-      CondaPackages.fetch(packages.conda(), folder, runner);
-    }
   }
 
   private static void copy(Path galleryFolder, Path folder) throws IOException {
@@ -226,7 +187,7 @@ public record StoreCache(Path root, String searchPath) {
                 "-d",
                 LIB_FOLDER));
     arguments.addAll(sources);
-    runner.run(COMPILER, folder, arguments);
+    runner.run(RegistryClient.JAVAC, folder, arguments);
   }
 
   private static List<String> javaSources(Path folder) throws IOException {
