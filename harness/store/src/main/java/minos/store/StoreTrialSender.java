@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import minos.cluster.Client.Completion;
 import minos.cluster.ClusterFailed;
+import minos.generate.Generator.Invocation;
 import minos.history.Mismatch;
 import minos.history.Op;
 import minos.secret.Masker;
@@ -129,17 +130,9 @@ record StoreTrialSender(
 
   private Step attempt(StoreTrialClient client, StoreTrialStep step) throws ClusterFailed {
     Op op = keys.toStore(step.op());
+    Invocation invocation = new Invocation(op.f(), op.key(), op.value(), op.extra());
     StoreTrialClient.Exchange exchange =
-        client.perform(
-            new Op(
-                /* index= */ requestIds.incrementAndGet(),
-                op.time(),
-                op.process(),
-                op.type(),
-                op.f(),
-                op.key(),
-                op.value(),
-                op.extra()));
+        client.perform(invocation.op(requestIds.incrementAndGet(), op.time(), op.process()));
     Completion completion = keys.fromStore(step.op(), exchange.completion());
     Optional<String> advice = exchange.refusalAdvice().filter(any -> step.expectsRefusedCas());
     boolean isRefusedAsExpected = advice.isPresent() && completion.type() != Op.Type.OK;

@@ -2,7 +2,6 @@ package minos.testcontainers;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +15,7 @@ import minos.host.cluster.ServerCluster;
 import minos.store.driver.BlockingClient;
 import minos.store.driver.DriverSettings;
 import minos.store.driver.StoreConnection;
+import minos.store.request.StoreOperations;
 import minos.time.Time;
 
 /** Opens the clients of a {@link ContainerStore}, and probes its nodes for readiness. */
@@ -27,16 +27,7 @@ final class DriverAdapter extends ServerCluster {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
   /** A read of the key "probe"; it is not part of any history. */
-  private static final Op READINESS_READ =
-      new Op(
-          /* index= */ 0,
-          /* time= */ 0,
-          /* process= */ 0,
-          Op.Type.INVOKE,
-          "read",
-          "probe",
-          /* value= */ null,
-          Map.of());
+  private static final Op READINESS_READ = StoreOperations.withoutArgument("read", "probe");
 
   private final List<DriverSettings.Server> servers;
   private final StoreConnection.Opener opener;

@@ -13,6 +13,7 @@ import minos.cluster.Capability;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.StartProgress;
+import minos.docker.NodeControl.Clocks;
 import minos.docker.engine.EngineErrorExplainer;
 import minos.docker.engine.LeftoverRemover;
 import minos.docker.network.ContainerReachability;
@@ -22,12 +23,13 @@ import minos.docker.node.ContainerLayout;
 import minos.docker.node.ContainerNode;
 import minos.docker.node.DockerObjectManager;
 import minos.docker.node.NodeShell;
-import minos.docker.node.SelfReportedClockProbe;
+import minos.host.clock.ClockProbe;
 import minos.host.clock.PreloadedLibraryClockProbe;
 import minos.host.cluster.HostServers;
 import minos.host.syscall.SyscallStatistics;
 import minos.sighting.SightingLog;
 import minos.time.Time;
+import minos.time.WallClock;
 
 /**
  * The containers and the network of a cluster. A node keeps its address and disk across restarts.
@@ -272,6 +274,25 @@ public final class Containers extends HostServers<ContainerNode> {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       // The JVM is shutting down; hooks can no longer be removed.
+    }
+  }
+
+  /** Reads the clocks that a node's own process reports, if the node was built for tests. */
+  private record SelfReportedClockProbe(NodeControl control, Time time) implements ClockProbe {
+    @Override
+    public Reading read(long waitMillis) throws FaultNotInjected {
+      long beforeMillis = WallClock.now().toEpochMilli();
+      Clocks first = control.clocks();
+      long midpointMillis = (beforeMillis + WallClock.now().toEpochMilli()) / 2;
+      long offsetMillis = first.wallMillis() - midpointMillis;
+      if (waitMillis == 0) {
+        return new Reading(offsetMillis, /* rate= */ 1, /* waitedMillis= */ 0);
+      }
+      long startNanos = time.nanos();
+      Clocks second = control.clocksAfter(waitMillis);
+      double waitedNanos = time.nanos() - startNanos;
+      double rate = (second.monotonicNanos() - first.monotonicNanos()) / waitedNanos;
+      return new Reading(offsetMillis, rate, waitedNanos / 1e6);
     }
   }
 }

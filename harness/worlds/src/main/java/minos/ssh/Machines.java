@@ -98,7 +98,7 @@ public final class Machines extends RemoteServers<MachineNode> {
       ParallelTasks.forEach(
           machineList,
           FaultNotInjected.class,
-          machine -> withHostInErrors(machine, () -> logInAndCheck(machine, hosts)));
+          machine -> withHostInErrors(machine, it -> logInAndCheck(it, hosts)));
       requireDistinctAddresses(machineList);
       for (Map.Entry<String, Machine> each : machines.entrySet()) {
         nodes.add(new MachineNode(each.getKey(), each.getValue(), localFolder));
@@ -106,10 +106,9 @@ public final class Machines extends RemoteServers<MachineNode> {
       ParallelTasks.forEach(
           nodes,
           FaultNotInjected.class,
-          node -> {
-            Machine machine = machineList.get(nodes.indexOf(node));
-            withHostInErrors(machine, () -> node.connect(machine.addresses()));
-          });
+          node ->
+              withHostInErrors(
+                  machineList.get(nodes.indexOf(node)), it -> node.connect(it.addresses())));
       return new Machines(nodes, machines, localFolder, time);
     } catch (FaultNotInjected | IOException e) {
       release(nodes);
@@ -119,13 +118,11 @@ public final class Machines extends RemoteServers<MachineNode> {
     }
   }
 
-  private interface Step {
-    void run() throws FaultNotInjected;
-  }
-
-  private static void withHostInErrors(Machine machine, Step step) throws FaultNotInjected {
+  private static void withHostInErrors(
+      Machine machine, ParallelTasks.Action<Machine, FaultNotInjected> step)
+      throws FaultNotInjected {
     try {
-      step.run();
+      step.apply(machine);
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected(machine.sshDestination() + ": " + e.getMessage(), e);
     }

@@ -14,7 +14,6 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Saboteur;
 import minos.docker.node.ContainerNode;
-import minos.docker.node.HostDataFolders;
 import minos.host.disk.LoopDisk;
 import minos.host.disk.SlowDisk;
 import minos.local.CommandResult;
@@ -155,9 +154,7 @@ class LoopDiskTest {
   void is_measured_even_if_the_process_that_slowed_it_down_has_ended() throws Exception {
     losesPowerWhileSlow(1000);
 
-    try (SlowDisk other =
-        new LoopDisk(HostDataFolders.byContainerPath(engine, node).firstEntry().getValue())
-            .slowDown(1000)) {
+    try (SlowDisk other = new LoopDisk(node.dataFolders().firstEntry().getValue()).slowDown(1000)) {
       assertTrue(Polling.until(Duration.ofSeconds(10), this::isSlow), other::toString);
     }
   }

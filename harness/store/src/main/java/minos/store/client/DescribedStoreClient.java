@@ -88,9 +88,7 @@ public final class DescribedStoreClient implements Client {
     // Send and parse off the event loop; large answers are slow to parse.
     time.offload(
         () -> new OperationExchange(store.clients(), sender, server, timeout, log).perform(op),
-        result ->
-            completeOrRetry(
-                op, call.request(), attempt, log, result.orThrow(RuntimeException.class), done));
+        result -> completeOrRetry(op, attempt, log, result.orThrow(RuntimeException.class), done));
   }
 
   /**
@@ -98,16 +96,11 @@ public final class DescribedStoreClient implements Client {
    * failed retry leaves the outcome unknown, since the first attempt may still take effect.
    */
   private void completeOrRetry(
-      Op op,
-      RequestTemplate request,
-      int attempt,
-      ExchangeLog log,
-      Completion completion,
-      Consumer<Completion> done) {
+      Op op, int attempt, ExchangeLog log, Completion completion, Consumer<Completion> done) {
     boolean isUnsuccessfulRetry = attempt > 1 && completion.type() != Op.Type.OK;
     boolean isInDoubt = isUnsuccessfulRetry || completion.type() == Op.Type.INFO;
     boolean isUnreadable = completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD);
-    if (!isInDoubt || !request.isRetryable()) {
+    if (!isInDoubt || !store.clients().requestFor(op).request().isRetryable()) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX && !isUnreadable) {
       serverIndex = (serverIndex + 1) % servers.size();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import minos.cluster.Client.Completion;
 import minos.cluster.UnreadableAnswerException;
+import minos.generate.Generator.Invocation;
 import minos.history.Mismatch;
 import minos.history.Op;
 import minos.host.cluster.ServerLocation;
@@ -136,14 +137,7 @@ public record OperationExchange(
    * @param highestId its index is the {request-id}, which must differ from those of all operations
    */
   private static Op readFor(Op cas, long highestId) {
-    return new Op(
-        highestId - cas.index(),
-        cas.time(),
-        cas.process(),
-        cas.type(),
-        "read",
-        cas.key(),
-        /* value= */ null,
-        cas.extra());
+    return new Invocation("read", cas.key(), /* value= */ null, cas.extra())
+        .op(highestId - cas.index(), cas.time(), cas.process());
   }
 }

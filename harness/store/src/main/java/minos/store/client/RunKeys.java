@@ -82,15 +82,7 @@ public final class RunKeys {
 
   /** The operation that deletes a register. */
   public static Op deleteOp(long key) {
-    return new Op(
-        /* index= */ 0,
-        /* time= */ 0,
-        /* process= */ 0,
-        Op.Type.INVOKE,
-        "delete",
-        key,
-        /* value= */ null,
-        /* extra= */ Map.of());
+    return StoreOperations.withoutArgument("delete", key);
   }
 
   /** The operations that delete the run's registers. */
@@ -144,16 +136,10 @@ public final class RunKeys {
     boolean needsNoKey =
         OPERATIONS_WITHOUT_KEY_FIELD.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op);
     Object defaultKey = needsNoKey ? null : (Object) offset;
+    Object storeKey = key == null ? defaultKey : toStoreKey(key);
+    Object value = EmbeddedKeys.replace(op, op.value(), this::toStoreKey);
     Op storeOp =
-        new Op(
-            op.index(),
-            op.time(),
-            op.process(),
-            op.type(),
-            op.f(),
-            key == null ? defaultKey : toStoreKey(key),
-            EmbeddedKeys.replace(op, op.value(), this::toStoreKey),
-            op.extra());
+        new Op(op.index(), op.time(), op.process(), op.type(), op.f(), storeKey, value, op.extra());
     if (StoreOperations.mayChangeState(op.f())) {
       trackForDelete(storeOp);
     }

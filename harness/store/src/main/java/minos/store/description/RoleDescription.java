@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import minos.cluster.NodeRole;
 import minos.host.cluster.ServerLocation;
 import minos.host.cluster.ServerPort;
@@ -167,19 +166,11 @@ public record RoleDescription(
     return Integer.parseInt(node.substring("n".length()));
   }
 
-  /**
-   * Creates the location of a server that other servers reach directly, without a relay.
-   *
-   * @param number the node's number, from 1
-   */
+  /** Creates the location of a server that other servers reach directly, without a relay. */
   public ServerLocation location(
-      String node, int number, String address, Path data, Map<String, Integer> ports) {
-    Set<String> optionalPorts =
-        server().ports().stream()
-            .filter(ServerPort::optional)
-            .map(ServerPort::name)
-            .collect(Collectors.toSet());
+      String node, String address, Path data, Map<String, Integer> ports) {
+    Set<String> optionalPorts = ServerPort.optionalNames(server().ports());
     return new ServerLocation(
-        node, number, address, data, ports, /* relayPorts= */ ports, optionalPorts);
+        node, nodeNumber(node), address, data, ports, /* relayPorts= */ ports, optionalPorts);
   }
 }

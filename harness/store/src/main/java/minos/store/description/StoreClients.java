@@ -39,8 +39,7 @@ public record StoreClients(
 
   /** Whether the store supports this operation on a register. */
   public boolean supportsOnRegister(String f) {
-    Op sample = new Op(0, 0, 0, Op.Type.INVOKE, f, /* key= */ 0L, /* value= */ null, Map.of());
-    return supports(sample);
+    return supports(StoreOperations.withoutArgument(f, /* key= */ 0L));
   }
 
   /** The operations that the description names. */

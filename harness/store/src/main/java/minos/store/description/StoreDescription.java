@@ -144,8 +144,14 @@ public record StoreDescription(
             .anyMatch(mainRole().server()::refersToPeers);
   }
 
-  /** A copy in which all roles use the given image, except helpers, which faults never hit. */
+  /**
+   * A copy in which all roles use the given image, except helpers, which faults never hit;
+   * unchanged for an empty name.
+   */
   public StoreDescription withImage(String imageName) {
+    if (imageName.isEmpty()) {
+      return this;
+    }
     StoreImage chosen =
         new StoreImage(imageName, /* build= */ Optional.empty(), "--image " + imageName);
     return withRoles(

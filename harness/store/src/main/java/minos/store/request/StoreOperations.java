@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
+import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.OperationEffect;
 
@@ -164,5 +165,11 @@ public final class StoreOperations {
   /** A fail or info completion with an error message. */
   public static Completion errorCompletion(Op.Type type, Op op, String why, String node) {
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
+  }
+
+  /** An operation that is not part of any history. */
+  public static Op withoutArgument(String f, Object key) {
+    return new Invocation(f, key, /* value= */ null)
+        .op(/* index= */ 0, /* nanos= */ 0, /* process= */ 0);
   }
 }

@@ -67,9 +67,8 @@ public final class AttachedWorld implements StoreWorld {
       Map<String, Integer> ports = role.portNumbers(node, address.port());
       // The address's port replaces the number of the first port that the description declares.
       ports.put(role.server().ports().getFirst().name(), address.port());
-      int nodeNumber = locations.size() + 1;
-      locations.add(
-          role.location(node, nodeNumber, address.host(), /* data= */ Path.of("/"), ports));
+
+      locations.add(role.location(node, address.host(), /* data= */ Path.of("/"), ports));
     }
     return locations;
   }

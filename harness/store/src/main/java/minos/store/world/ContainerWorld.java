@@ -101,9 +101,7 @@ public final class ContainerWorld implements StoreWorld {
   @Override
   public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
       throws ClusterFailed {
-    String imageOverride = setup.deployment().image();
-    StoreDescription effectiveStore =
-        imageOverride.isEmpty() ? store : store.withImage(imageOverride);
+    StoreDescription effectiveStore = store.withImage(setup.deployment().image());
     AtomicReference<ServerContainerSpecs> specs = new AtomicReference<>();
     Containers containers =
         Containers.create(

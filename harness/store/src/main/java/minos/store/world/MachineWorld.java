@@ -124,8 +124,8 @@ public final class MachineWorld implements StoreWorld {
       RoleDescription role = store.roleOf(node);
       Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
       String address = machines.node(node).host().address();
-      int nodeNumber = internalLocations.size() + 1;
-      internalLocations.add(role.location(node, nodeNumber, address, Machines.DATA_FOLDER, ports));
+
+      internalLocations.add(role.location(node, address, Machines.DATA_FOLDER, ports));
     }
     for (RoleDescription role : store.roles()) {
       machines.install(

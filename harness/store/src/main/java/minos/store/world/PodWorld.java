@@ -81,9 +81,7 @@ public final class PodWorld implements StoreWorld {
     if (store.attachment().isPresent()) {
       return attach(store, setup, time);
     }
-    String imageOverride = setup.deployment().image();
-    StoreDescription effectiveStore =
-        imageOverride.isEmpty() ? store : store.withImage(imageOverride);
+    StoreDescription effectiveStore = store.withImage(setup.deployment().image());
     ServerContainerSpecs specs =
         new ServerContainerSpecs(
             effectiveStore, setup, VersionImages.ensureIfPossible(effectiveStore, setup));
@@ -200,13 +198,8 @@ public final class PodWorld implements StoreWorld {
       for (String node : setup.nodes()) {
         RoleDescription role = store.roleOf(node);
         String address = pods.node(node).host().address();
-        internalLocations.add(
-            role.location(
-                node,
-                /* number= */ internalLocations.size() + 1,
-                address,
-                /* data= */ Path.of("/"),
-                role.portNumbers(node, /* firstPort= */ 0)));
+        Map<String, Integer> ports = role.portNumbers(node, /* firstPort= */ 0);
+        internalLocations.add(role.location(node, address, /* data= */ Path.of("/"), ports));
       }
       pods.attachProcesses(internalLocations);
       return new PreparedServers(

@@ -237,10 +237,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   private ServerLocation location(String node, String dataPath) {
-    int nodeNumber = setup.nodes().indexOf(node) + 1;
-    return store
-        .roleOf(node)
-        .location(node, nodeNumber, /* address= */ node, Path.of(dataPath), ports(node));
+
+    return store.roleOf(node).location(node, /* address= */ node, Path.of(dataPath), ports(node));
   }
 
   /** The servers, with the addresses at which this machine reaches them. */

@@ -15,7 +15,6 @@ import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.docker.Engine;
 import minos.docker.Images;
-import minos.docker.engine.DockerLabels;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
@@ -101,14 +100,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
   }
 
   private static Optional<String> readProgram(Engine engine, String image, String name) {
-    String container =
-        engine
-            .client()
-            .createContainerCmd(image)
-            .withLabels(DockerLabels.forRun(/* run= */ "probe"))
-            .withEntrypoint(name)
-            .exec()
-            .getId();
+    String container = OneShotContainer.command(engine, image, name).exec().getId();
     try {
       ContainerConfig config = engine.client().inspectImageCmd(image).exec().getConfig();
       ImageProgram program = new ImageProgram(engine, container, searchPath(config));

@@ -1,6 +1,7 @@
 package minos.docker.image;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
@@ -16,6 +17,15 @@ public final class OneShotContainer {
 
   private OneShotContainer() {}
 
+  /** The command that creates a container which belongs to no run. */
+  public static CreateContainerCmd command(Engine engine, String image, String... entrypoint) {
+    return engine
+        .client()
+        .createContainerCmd(image)
+        .withLabels(DockerLabels.forRun(/* run= */ "probe"))
+        .withEntrypoint(entrypoint);
+  }
+
   /**
    * Runs a bash script that may change the container's network settings.
    *
@@ -24,19 +34,12 @@ public final class OneShotContainer {
    */
   public static String run(Engine engine, String image, String script) throws ClusterFailed {
     DockerClient client = engine.client();
+    HostConfig isolated =
+        HostConfig.newHostConfig().withNetworkMode("none").withCapAdd(Capability.NET_ADMIN);
     String id = "";
     try {
       id =
-          client
-              .createContainerCmd(image)
-              .withLabels(DockerLabels.forRun(/* run= */ "probe"))
-              .withEntrypoint("/bin/bash", "-c", script)
-              .withHostConfig(
-                  HostConfig.newHostConfig()
-                      .withNetworkMode("none")
-                      .withCapAdd(Capability.NET_ADMIN))
-              .exec()
-              .getId();
+          command(engine, image, "/bin/bash", "-c", script).withHostConfig(isolated).exec().getId();
       client.startContainerCmd(id).exec();
       client
           .waitContainerCmd(id)

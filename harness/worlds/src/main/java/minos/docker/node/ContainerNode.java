@@ -1,13 +1,17 @@
 package minos.docker.node;
 
+import com.github.dockerjava.api.command.InspectContainerResponse.Mount;
 import com.github.dockerjava.api.exception.DockerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
@@ -23,7 +27,9 @@ import minos.docker.engine.ContainerLogs;
 import minos.host.HostNode;
 import minos.host.SavedAssertions;
 import minos.host.ServerFile;
+import minos.host.clock.ServerClocks;
 import minos.host.cluster.FileGlob;
+import minos.host.disk.DataFolderFiles;
 import minos.host.syscall.CallFaultInjector;
 import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
@@ -110,7 +116,7 @@ public final class ContainerNode extends HostNode
   /** Opens the supervisor's socket through a link: the volume's path is too long for a socket. */
   private void openSupervisorSocket(Supervisor syscallSupervisor) throws FaultNotInjected {
     try {
-      Path volume = HostDataFolders.volumeAt(ServerStartConfigurer.SOCKET_FOLDER, engine, this);
+      Path volume = volumeAt(ServerStartConfigurer.SOCKET_FOLDER);
       Path folder = Files.createTempDirectory("minos-calls");
       Path link = Files.createSymbolicLink(folder.resolve("link"), volume);
       try {
@@ -153,7 +159,7 @@ public final class ContainerNode extends HostNode
   /** Enables disk faults if the node has dedicated disks. The container must be running. */
   public void enableDiskFaults() throws FaultNotInjected {
     if (spec.diskMegabytes() > 0) {
-      enableLoopDiskFaults(HostDataFolders.byContainerPath(engine, this));
+      enableLoopDiskFaults(dataFolders());
     }
   }
 
@@ -168,12 +174,12 @@ public final class ContainerNode extends HostNode
       throw new FaultNotInjected(name() + " is running, so its files cannot be changed");
     }
     assertions.save();
-    return HostDataFolders.files(engine, this);
+    return storedFiles();
   }
 
   @Override
   public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
-    return !HostDataFolders.files(engine, this).list(kind).isEmpty();
+    return !storedFiles().list(kind).isEmpty();
   }
 
   @Override
@@ -196,8 +202,7 @@ public final class ContainerNode extends HostNode
   /** The node's first data folder, if the current user can read it on this machine. */
   public Optional<Path> readableDataFolder() {
     try {
-      return Optional.of(HostDataFolders.byContainerPath(engine, this).firstEntry().getValue())
-          .filter(Files::isReadable);
+      return Optional.of(dataFolders().firstEntry().getValue()).filter(Files::isReadable);
     } catch (FaultNotInjected noVolume) {
       return Optional.empty();
     }
@@ -210,6 +215,66 @@ public final class ContainerNode extends HostNode
       assertions.writeTo(folder);
     } catch (DockerException e) {
       throw new IOException("logs of " + name() + ": " + Engine.reason(e), e);
+    }
+  }
+
+  /**
+   * Maps each data folder's container path to its Docker host path. If the spec lists no data
+   * folders, as in a cluster that an earlier run left running, uses all Minos volumes except the
+   * one that holds Minos's own tools.
+   */
+  public SequencedMap<String, Path> dataFolders() throws FaultNotInjected {
+    List<Path> dataPaths = spec.dataPaths().stream().map(Path::of).toList();
+    SequencedMap<String, Path> folders = new LinkedHashMap<>();
+    mounts()
+        .filter(it -> dataPaths.isEmpty() ? isMinosData(it) : dataPaths.contains(target(it)))
+        .sorted(Comparator.comparingInt(it -> dataPaths.indexOf(target(it))))
+        .forEach(it -> folders.put(target(it).toString(), source(it)));
+    if (folders.isEmpty()) {
+      throw new FaultNotInjected(name() + " has no volume with files to change");
+    }
+    return folders;
+  }
+
+  /** The Docker host path of the volume that is mounted at a folder of the container. */
+  private Path volumeAt(String folder) throws FaultNotInjected {
+    return mounts()
+        .filter(mount -> target(mount).equals(Path.of(folder)))
+        .map(ContainerNode::source)
+        .findFirst()
+        .orElseThrow(() -> new FaultNotInjected(name() + " has no volume at " + folder));
+  }
+
+  private Stream<Mount> mounts() {
+    List<Mount> mounts = engine.inspect(id()).getMounts();
+    return mounts == null ? Stream.empty() : mounts.stream();
+  }
+
+  private static boolean isMinosData(Mount mount) {
+    return String.valueOf(mount.getName()).startsWith("minos-")
+        && !target(mount).equals(Path.of(ServerClocks.TOOLS_FOLDER));
+  }
+
+  private static Path source(Mount mount) {
+    return Path.of(String.valueOf(mount.getSource()));
+  }
+
+  private static Path target(Mount mount) {
+    return Path.of(mount.getDestination() == null ? "" : mount.getDestination().getPath());
+  }
+
+  /**
+   * Files in the first data folder are named by their relative paths, and all other files by their
+   * full paths in the container.
+   */
+  private StoredFiles storedFiles() throws FaultNotInjected {
+    try {
+      SequencedMap<String, Path> byPrefix = new LinkedHashMap<>();
+      dataFolders()
+          .forEach((path, folder) -> byPrefix.put(byPrefix.isEmpty() ? "" : path + "/", folder));
+      return new DataFolderFiles(byPrefix, spec.layout(), loopDisk().isPresent());
+    } catch (RuntimeException e) {
+      throw new FaultNotInjected(name() + ": its volume: " + Engine.reason(e), e);
     }
   }
 }

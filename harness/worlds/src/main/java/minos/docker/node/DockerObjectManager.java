@@ -141,7 +141,8 @@ public final class DockerObjectManager {
         binds.add(new Bind(volume, new Volume(node.dataPaths().get(i))));
       }
       if (node.settings().watchedCalls()) {
-        binds.add(createVolume(name + "-calls", ServerStartConfigurer.SOCKET_FOLDER, nodeLabels));
+        binds.add(
+            createEmptyVolume(name + "-calls", ServerStartConfigurer.SOCKET_FOLDER, nodeLabels));
       }
       node.settings()
           .readOnly()
@@ -167,16 +168,20 @@ public final class DockerObjectManager {
       throws ClusterFailed {
     boolean needsPerl = node.settings().watchedCalls() && !spec.hasTools();
     return node.settings().settableClocks() || needsPerl
-        ? List.of(createVolume(name + "-tools", ServerClocks.TOOLS_FOLDER, nodeLabels))
+        ? List.of(createEmptyVolume(name + "-tools", ServerClocks.TOOLS_FOLDER, nodeLabels))
         : List.of();
   }
 
-  private Bind createVolume(String volumeName, String folder, Map<String, String> nodeLabels)
+  private Bind createEmptyVolume(String volumeName, String folder, Map<String, String> nodeLabels)
       throws ClusterFailed {
-    CreateVolumeCmd command =
-        engine.client().createVolumeCmd().withName(volumeName).withLabels(nodeLabels);
-    createTracked(volumes, () -> command.exec().getName());
+    createVolume(volumeName, nodeLabels, /* options= */ Map.of());
     return new Bind(volumeName, new Volume(folder));
+  }
+
+  private void createVolume(String name, Map<String, String> labels, Map<String, String> options)
+      throws ClusterFailed {
+    CreateVolumeCmd command = engine.client().createVolumeCmd().withName(name).withLabels(labels);
+    createTracked(volumes, () -> command.withDriverOpts(options).exec().getName());
   }
 
   private String image(NodeSpec node) {
@@ -267,24 +272,17 @@ public final class DockerObjectManager {
 
   private void createDataVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
-    CreateVolumeCmd command =
-        engine.client().createVolumeCmd().withName(name).withLabels(nodeLabels);
-    if (node.diskMegabytes() > 0) {
-      String device = createLoopDevice(node, name + LoopDisk.IMAGE_VOLUME_SUFFIX, nodeLabels);
-      command.withDriverOpts(Map.of("type", "ext4", "device", device));
+    if (node.diskMegabytes() == 0) {
+      createVolume(name, nodeLabels, /* options= */ Map.of());
+      return;
     }
-    createTracked(volumes, () -> command.exec().getName());
-  }
-
-  private String createLoopDevice(
-      NodeSpec node, String backingVolume, Map<String, String> nodeLabels) throws ClusterFailed {
-    Map<String, String> labels = new HashMap<>(nodeLabels);
-    labels.put(DockerLabels.LOOP_DISK_FILE, "1");
-    CreateVolumeCmd command =
-        engine.client().createVolumeCmd().withName(backingVolume).withLabels(labels);
-    createTracked(volumes, () -> command.exec().getName());
-    String folder = engine.client().inspectVolumeCmd(backingVolume).exec().getMountpoint();
-    return LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
+    String imageVolume = name + LoopDisk.IMAGE_VOLUME_SUFFIX;
+    Map<String, String> imageLabels = new HashMap<>(nodeLabels);
+    imageLabels.put(DockerLabels.LOOP_DISK_FILE, "1");
+    createVolume(imageVolume, imageLabels, /* options= */ Map.of());
+    String folder = engine.client().inspectVolumeCmd(imageVolume).exec().getMountpoint();
+    String device = LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
+    createVolume(name, nodeLabels, Map.of("type", "ext4", "device", device));
   }
 
   private static String hostName(NodeSpec node) {

@@ -1,8 +1,10 @@
 package minos.docker.setup;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import minos.cluster.ClusterFailed;
 import minos.cluster.StartProgress;
@@ -11,6 +13,7 @@ import minos.docker.Images;
 import minos.docker.image.ImagePuller;
 import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
+import minos.time.Polling;
 import minos.time.Time;
 
 /**
@@ -19,6 +22,9 @@ import minos.time.Time;
  */
 public final class DockerInstaller {
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(10);
+
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Path PID_FILE = Path.of("/var/run/docker.pid");
 
   private final Time time;
   private final Consumer<String> progress;
@@ -57,7 +63,65 @@ public final class DockerInstaller {
     }
     requireRootAndApt("Docker");
     installIfMissing(/* program= */ "dockerd", "docker.io", "iptables");
-    return new DockerDaemon(time, this::reportProgress, logFile("minos-dockerd.log")).start();
+    return startDaemon(logFile("minos-dockerd.log"));
+  }
+
+  /** Starts Docker's daemon so that it outlives Minos, and waits until it responds. */
+  private Engine startDaemon(Path daemonLog) throws ClusterFailed {
+    Optional<Engine> running = tryConnect();
+    if (running.isPresent()) {
+      return running.get();
+    }
+    long daemonStartNanos = time.nanos();
+    boolean hasSystemd = Files.isDirectory(Path.of("/run/systemd/system"));
+    if (hasSystemd) {
+      reportProgress("starting the docker service");
+      LocalProgram.of("systemctl", "start", "docker").runWithLog(START_TIMEOUT, daemonLog);
+    } else {
+      removeStalePidFile();
+      reportProgress("starting dockerd, log file " + daemonLog);
+      // Use a new session, so that dockerd survives Ctrl-C and Minos's exit.
+      LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_TIMEOUT, daemonLog);
+    }
+    Optional<Engine> engine =
+        Polling.lastResult(START_TIMEOUT, DockerInstaller::tryConnect, Optional::isPresent);
+    long seconds = (time.nanos() - daemonStartNanos) / 1_000_000_000;
+    return engine.orElseThrow(() ->
+        new ClusterFailed(
+            "dockerd does not respond after %d s, see %s".formatted(seconds, daemonLog)));
+  }
+
+  private static Optional<Engine> tryConnect() {
+    try {
+      return Optional.of(Engine.connect());
+    } catch (ClusterFailed e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Removes the pid file of a crashed daemon, which would prevent a new start. */
+  private void removeStalePidFile() throws ClusterFailed {
+    try {
+      if (!Files.exists(PID_FILE)) {
+        return;
+      }
+      String pidString = Files.readString(PID_FILE).strip();
+      if (pidString.matches("\\d{1,9}") && isDockerd(Long.parseLong(pidString))) {
+        reportProgress("dockerd is already running as process " + pidString);
+        return;
+      }
+      Files.delete(PID_FILE);
+      reportProgress("removed " + PID_FILE + ", because no dockerd has process id " + pidString);
+    } catch (IOException e) {
+      throw new ClusterFailed("cannot read or remove " + PID_FILE + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean isDockerd(long pid) {
+    return ProcessHandle.of(pid)
+        .flatMap(process -> process.info().command())
+        .filter(command -> command.endsWith("dockerd"))
+        .isPresent();
   }
 
   private void ensureBaseImage(Engine engine) throws ClusterFailed {

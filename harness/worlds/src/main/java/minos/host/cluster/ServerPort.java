@@ -3,6 +3,8 @@ package minos.host.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A port on which servers listen.
@@ -45,5 +47,12 @@ public record ServerPort(
     return number.isPresent()
         ? OptionalInt.of(baseNumber + number.getAsInt())
         : OptionalInt.empty();
+  }
+
+  public static Set<String> optionalNames(List<ServerPort> ports) {
+    return ports.stream()
+        .filter(ServerPort::optional)
+        .map(ServerPort::name)
+        .collect(Collectors.toSet());
   }
 }

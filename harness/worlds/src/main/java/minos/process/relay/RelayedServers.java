@@ -159,13 +159,9 @@ public final class RelayedServers extends ClusterPrograms implements Servers {
             ? "127." + clusterNumber + "." + processOctet + "." + nodeNumber
             : ServerLocation.LOCALHOST;
     Path data = Files.createDirectory(folder.resolve(node + ".data"));
-    Set<String> optionalPorts =
-        ports.stream()
-            .filter(ServerPort::optional)
-            .map(ServerPort::name)
-            .collect(Collectors.toSet());
+
     return new ServerLocation(
-        node, nodeNumber, address, data, portNumbers, relayPorts, optionalPorts);
+        node, nodeNumber, address, data, portNumbers, relayPorts, ServerPort.optionalNames(ports));
   }
 
   /** Chooses a server's ports. Retries if a derived port (base + offset) is in use. */
