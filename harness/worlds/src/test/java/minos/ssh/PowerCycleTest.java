@@ -15,6 +15,7 @@ import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteHost;
 import minos.host.remote.StandInHost;
 import minos.local.LocalProgram;
+import minos.ssh.MachineNode.CanaryFiles;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import minos.store.http.HttpServerConnection.DeadlineStream;
 import org.junit.jupiter.api.Test;
 
 class DeadlineStreamTest {

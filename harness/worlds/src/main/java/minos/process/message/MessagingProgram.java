@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import minos.local.LocalProgram;
 import minos.process.ProcessTree;
 import minos.process.ProgramOutput;
@@ -199,5 +200,41 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     return text.length() <= MAX_EXCERPT_LENGTH
         ? text
         : text.substring(0, MAX_EXCERPT_LENGTH) + " ...";
+  }
+
+  /**
+   * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes
+   * quiet whenever all its clients are waiting; the caller then calls {@link #endBurst}. Not
+   * thread-safe.
+   */
+  static final class FloodDetector {
+    private static final long MAX_BURST_NANOS = 3_000_000_000L;
+
+    /**
+     * A flood must also exceed this size, so that a stalled machine is not mistaken for a flood.
+     */
+    private static final long MAX_BURST_BYTES = 4 << 20;
+
+    private final LongSupplier nanoClock;
+    private long burstStartNanos;
+    private long burstBytes;
+
+    FloodDetector(LongSupplier nanoClock) {
+      this.nanoClock = nanoClock;
+    }
+
+    /** Counts received bytes, and returns whether the program sends more than Minos can handle. */
+    boolean countAndDetectFlood(int newBytes) {
+      if (burstBytes == 0) {
+        burstStartNanos = nanoClock.getAsLong();
+      }
+      burstBytes += newBytes;
+      return burstBytes > MAX_BURST_BYTES
+          && nanoClock.getAsLong() - burstStartNanos > MAX_BURST_NANOS;
+    }
+
+    void endBurst() {
+      burstBytes = 0;
+    }
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.FaultNotInjected;
+import minos.host.remote.RemoteNode.RemoteProcess;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

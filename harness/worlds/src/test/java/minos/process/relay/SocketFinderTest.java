@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import minos.process.relay.ConnectionOwners.SocketFinder;
 import minos.process.relay.SocketTable.Endpoint;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;

@@ -24,6 +24,7 @@ import minos.cluster.Trouble;
 import minos.host.cluster.ServerLocation;
 import minos.local.FreePorts;
 import minos.process.message.MessageLog;
+import minos.process.relay.ConnectionOwners.SocketFinder;
 import minos.sighting.SightingLog;
 import minos.time.RealTime;
 import org.junit.jupiter.api.AfterEach;
