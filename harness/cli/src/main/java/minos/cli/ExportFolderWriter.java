@@ -12,6 +12,7 @@ import minos.history.convert.JepsenFolderWriter;
 import minos.history.convert.KnossosFolderWriter;
 import minos.history.convert.NotRepresentableException;
 import minos.local.Folders;
+import minos.outcome.Outcome;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.VerdictJson;
@@ -68,7 +69,8 @@ final class ExportFolderWriter {
     if (Files.isRegularFile(jepsenResults)) {
       return Files.readString(jepsenResults);
     }
-    Validity validity = VerdictJson.readValidity(new RunFolder(source)).orElse(Validity.UNKNOWN);
+    Validity validity =
+        VerdictJson.read(new RunFolder(source)).map(Outcome::validity).orElse(Validity.UNKNOWN);
     return "{:valid? "
         + switch (validity) {
           case VALID -> "true";

@@ -43,7 +43,7 @@ public record AcceptedFindings(String store, List<Quarantine> entries) {
         : found.getFirst();
   }
 
-  public Optional<Quarantine> entryFor(String fingerprint) {
+  private Optional<Quarantine> entryFor(String fingerprint) {
     return entries.stream().filter(it -> covers(it, fingerprint)).findFirst();
   }
 
@@ -54,6 +54,10 @@ public record AcceptedFindings(String store, List<Quarantine> entries) {
         entries.stream()
             .filter(entry -> fingerprints.stream().noneMatch(it -> covers(entry, it)))
             .toList());
+  }
+
+  public AcceptedFindings without(List<Finding> findings, String workload) {
+    return without(findings.stream().map(it -> it.identity(workload).fingerprint()).toList());
   }
 
   private boolean covers(Quarantine entry, String fingerprint) {

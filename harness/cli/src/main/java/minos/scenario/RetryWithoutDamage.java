@@ -37,9 +37,7 @@ public final class RetryWithoutDamage {
     boolean hasFailedRestart =
         hasFailedHealing && !FaultRecord.unhealedDamagedNodes(records).isEmpty();
     boolean hasExitedLater =
-        VerdictJson.readRunOutcome(unknownRun)
-            .filter(it -> it.hasDoubtFrom(RunCheck.DAMAGE))
-            .isPresent();
+        VerdictJson.read(unknownRun).filter(it -> it.hasDoubtFrom(RunCheck.DAMAGE)).isPresent();
     if (!hasFailedRestart && !hasExitedLater) {
       return retry;
     }

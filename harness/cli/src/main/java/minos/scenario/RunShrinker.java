@@ -18,7 +18,6 @@ import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RecordedRun;
 import minos.results.Scenario;
-import minos.results.VerdictJson;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
@@ -130,23 +129,21 @@ public record RunShrinker(
   private Optional<ShrinkSearch> searchBesideAccepted(TemporaryResultsFolder folder)
       throws FileAccessException {
     AcceptedFindings accepted = AcceptedFindings.of(system);
-    Map<String, String> symptoms = VerdictJson.readIdentities(recorded.folder(), workload.name());
-    Optional<String> wanted =
-        symptoms.keySet().stream()
-            .min(Comparator.comparing(it -> accepted.entryFor(it).isPresent()));
+    List<Finding> stored = recorded.outcome().distinctFindings();
+    Optional<Finding> wanted =
+        stored.stream()
+            .min(Comparator.comparing(it -> accepted.entryFor(it, workload.name()).isPresent()));
     Optional<Finding> finding =
         TimedSearch.recheckFindings(recorded, workload, runner).stream()
-            .min(
-                Comparator.comparing(
-                    it -> !wanted.map(symptoms::get).equals(Optional.of(it.fingerprint()))));
+            .min(Comparator.comparing(it -> wanted.filter(it::isSameBugAs).isEmpty()));
     if (finding.isEmpty()) {
       return Optional.empty();
     }
-    AcceptedFindings others = accepted.without(wanted.stream().toList());
+    AcceptedFindings others = accepted.without(wanted.stream().toList(), workload.name());
     WantedBug bug =
         new WantedBug(finding.get(), other -> others.entryFor(other, workload.name()).isPresent());
     boolean hasAccepted =
-        symptoms.keySet().stream().anyMatch(it -> others.entryFor(it).isPresent());
+        stored.stream().anyMatch(it -> others.entryFor(it, workload.name()).isPresent());
     return Optional.of(
         new TimedSearch(
             this,

@@ -16,7 +16,6 @@ import minos.cluster.SystemUnderTest;
 import minos.execution.TemporaryResultsFolder;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
-import minos.outcome.RunCheck;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RecordedRun;
@@ -99,28 +98,18 @@ public final class TimedSearch implements ShrinkSearch {
    * Returns the findings of a run. Rechecks the history, since the stored verdict only references
    * the contradicting operations.
    */
-  static List<Finding> recheckFindings(RecordedRun recorded, Workload workload, TestRunner runner)
-      throws FileAccessException {
+  static List<Finding> recheckFindings(RecordedRun recorded, Workload workload, TestRunner runner) {
     Duration halfOfBudget = Duration.ofNanos(runner.budgetNanos() / 2);
     Limits limits = new Limits(halfOfBudget, Limits.DEFAULT.memoryBytes());
     Checker checker =
         RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
     Verdict verdict = new TimedCheck(limits).check(recorded.history(), checker).verdict();
-    List<Finding> findings =
-        VerdictJson.readRunOutcome(recorded.folder())
-            .orElse(Outcome.EMPTY)
-            .withHistoryVerdict(verdict, recorded.history().operations())
-            .distinctFindings();
-    if (findings.isEmpty()
-        && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
-      // Trust the stored verdict: the recheck found nothing, but it had less time.
-      return List.of(
-          Finding.of(
-              RunCheck.HISTORY,
-              /* isViolation= */ true,
-              VerdictJson.readReasons(recorded.folder())));
-    }
-    return findings;
+    // If the recheck finds nothing, it may have had less time than the run's own check.
+    Outcome outcome =
+        verdict.validity() == Validity.INVALID
+            ? recorded.outcome().withHistoryVerdict(verdict, recorded.history().operations())
+            : recorded.outcome();
+    return outcome.distinctFindings();
   }
 
   /**

@@ -29,8 +29,8 @@ public final class KilledRunCheck {
    */
   public static Optional<FinishedRun> findViolation(RunFolder folder, RunRequest request)
       throws FileAccessException {
-    Optional<Validity> stored = VerdictJson.readValidity(folder);
-    if (stored.filter(it -> it != Validity.INVALID).isPresent()) {
+    Optional<Outcome> stored = VerdictJson.read(folder);
+    if (stored.filter(it -> it.validity() != Validity.INVALID).isPresent()) {
       return Optional.empty();
     }
     RunInfo info = RunInfo.read(folder);
@@ -39,7 +39,7 @@ public final class KilledRunCheck {
             .checkHistory(folder, /* live= */ Optional.empty());
     History history = checked.history();
     Outcome outcome =
-        VerdictJson.readRunOutcome(folder)
+        stored
             .orElse(Outcome.aborted("Minos was killed during this run."))
             .withHistoryVerdict(checked.verdict(), history.operations());
     if (outcome.validity() != Validity.INVALID) {

@@ -5,12 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.json.JsonTrees;
@@ -51,7 +52,7 @@ final class OutcomeJson {
         write(cause.get(), causeJson);
         finding.causeSignature().ifPresent(it -> causeJson.put("fingerprint", it.fingerprint()));
       } else {
-        finding.causeSignature().ifPresent(it -> node.put(SAME_CAUSE, it.fingerprint()));
+        cause.ifPresent(it -> node.put(SAME_CAUSE, Cause.label(it.kind())));
       }
       if (!finding.evidence().report().isEmpty()) {
         node.put("report", finding.evidence().report());
@@ -80,14 +81,35 @@ final class OutcomeJson {
   }
 
   /**
-   * Reads the outcome of all checks except the history check, with at most one finding for each.
-   * Empty if the cluster did not start.
+   * Reads an outcome, with at most one finding for each check but that of the history. Its findings
+   * have no counterexamples, and their causes only a class.
    */
-  static Optional<Outcome> read(Verdict verdict, JsonNode root) {
-    return verdict.parts().stream()
-        .filter(part -> part.checker().equals(RunCheck.RUN.label()))
-        .findFirst()
-        .map(runVerdict -> readRun(runVerdict, root));
+  static Outcome read(Verdict verdict, JsonNode root) {
+    Map<Boolean, List<Verdict>> parts =
+        verdict.parts().stream()
+            .collect(
+                Collectors.partitioningBy(part -> part.checker().equals(RunCheck.RUN.label())));
+    List<Verdict> ofRun = parts.getOrDefault(true, List.of());
+    if (ofRun.isEmpty()) {
+      // The cluster did not start.
+      return Outcome.aborted(
+          verdict.reasons().stream().findFirst().orElse("The run has no verdict."));
+    }
+    Outcome outcome = readRun(ofRun.getFirst(), root);
+    for (Verdict history : parts.getOrDefault(false, List.of())) {
+      List<Finding> findings =
+          history.validity() == Validity.INVALID
+              ? stored(
+                  Finding.of(RunCheck.HISTORY, /* isViolation= */ true, history.reasons()), root)
+              : List.of();
+      outcome =
+          new Outcome(history, findings, outcome.doubts(), outcome.checks())
+              .withFindings(outcome.findings());
+    }
+    // Never better than the file says.
+    return outcome.validity() == verdict.validity()
+        ? outcome
+        : outcome.withCheckResult(RunCheck.RUN, verdict);
   }
 
   private static Outcome readRun(Verdict runVerdict, JsonNode root) {
@@ -99,7 +121,7 @@ final class OutcomeJson {
       if (isFinding(check, part)) {
         boolean isViolation = part.validity() == Validity.INVALID;
         Finding finding = Finding.of(check, isViolation, part.reasons());
-        outcome = outcome.withFindings(List.of(withStoredSignature(finding, root)));
+        outcome = outcome.withFindings(stored(finding, root).subList(0, 1));
       } else if (part.validity() == Validity.UNKNOWN) {
         // Skip reasons that the run's verdict omitted as side effects of another problem.
         List<String> reportedReasons =
@@ -134,42 +156,37 @@ final class OutcomeJson {
         || (part.validity() == Validity.UNKNOWN && isCrashOrHang);
   }
 
-  /** Adds the stored signature and evidence; versions before 0.5.0 stored no signatures. */
-  private static Finding withStoredSignature(Finding finding, JsonNode root) {
-    for (JsonNode node : root.path(FINDINGS)) {
-      if (node.path("check").asText().equals(finding.check().label())) {
-        OptionalLong nanos =
-            node.has("nanos") ? OptionalLong.of(node.path("nanos").asLong()) : OptionalLong.empty();
-        return finding.with(
-            signatureOf(node),
-            new Finding.Evidence(
-                Optional.ofNullable(node.path("node").textValue()),
-                nanos,
-                node.path("report").asText(),
-                /* counterexample= */ Optional.empty()));
-      }
-    }
-    return finding;
+  /**
+   * The stored findings of a check; the generic one for versions before 0.5.0, which stored none.
+   */
+  private static List<Finding> stored(Finding generic, JsonNode root) {
+    List<Finding> findings =
+        root.path(FINDINGS)
+            .valueStream()
+            .filter(node -> node.path("check").asText().equals(generic.check().label()))
+            .map(node ->
+                generic.with(
+                    new Signature(
+                        node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
+                    new Finding.Evidence(
+                        Optional.ofNullable(node.path("node").textValue()),
+                        node.has("nanos")
+                            ? OptionalLong.of(node.path("nanos").asLong())
+                            : OptionalLong.empty(),
+                        node.path("report").asText(),
+                        /* counterexample= */ Optional.empty(),
+                        readCause(node))))
+            .toList();
+    return findings.isEmpty() ? List.of(generic) : findings;
   }
 
-  private static Signature signatureOf(JsonNode finding) {
-    return new Signature(
-        finding.path("reason").asText(), JsonTrees.strings(finding.path("frames")));
-  }
-
-  static Map<String, String> readIdentities(JsonNode root, String workload) {
-    Map<String, String> identities = new LinkedHashMap<>();
-    for (JsonNode node : root.path(FINDINGS)) {
-      Finding withoutCause =
-          Finding.of(
-                  RunCheck.fromLabel(node.path("check").asText()),
-                  /* isViolation= */ true,
-                  List.of())
-              .with(signatureOf(node), Finding.Evidence.of(Optional.empty()));
-      String identity = node.path(SAME_CAUSE).asText(withoutCause.identity(workload).fingerprint());
-      identities.putIfAbsent(
-          node.at("/cause/fingerprint").asText(identity), withoutCause.fingerprint());
-    }
-    return identities;
+  private static Optional<Cause> readCause(JsonNode finding) {
+    String label = finding.at("/cause/class").asText(finding.path(SAME_CAUSE).asText());
+    return Stream.of(Cause.Kind.values())
+        .filter(kind -> Cause.label(kind).equals(label))
+        .findFirst()
+        .map(kind ->
+            new Cause(
+                kind, /* subject= */ "", List.of(), List.of(), List.of(), /* blindSpot= */ ""));
   }
 }

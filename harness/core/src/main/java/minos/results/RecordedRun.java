@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
+import minos.outcome.Outcome;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
 
@@ -20,6 +21,7 @@ public record RecordedRun(
     RunFolder folder,
     RunInfo info,
     History history,
+    Outcome outcome,
     List<FaultScript.Entry> faults,
     boolean wroteBallast) {
 
@@ -40,6 +42,7 @@ public record RecordedRun(
         folder,
         info,
         RunFolder.readHistory(folder.historyFile()),
+        VerdictJson.read(folder).orElse(Outcome.EMPTY),
         faults(folder, info),
         VerdictJson.hasBallast(folder));
   }

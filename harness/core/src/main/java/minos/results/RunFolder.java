@@ -27,6 +27,7 @@ import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.json.JsonRecords;
 import minos.local.Folders;
+import minos.outcome.Outcome;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.secret.Masker;
@@ -108,7 +109,7 @@ public record RunFolder(Path path) {
   /** The latest run whose verdict is a violation. */
   public static Optional<RunFolder> latestFailed(Path resultsFolder) throws FileAccessException {
     for (RunFolder run : runsNewestFirst(resultsFolder)) {
-      if (VerdictJson.readValidity(run).equals(Optional.of(Validity.INVALID))) {
+      if (VerdictJson.read(run).map(Outcome::validity).equals(Optional.of(Validity.INVALID))) {
         return Optional.of(run);
       }
     }

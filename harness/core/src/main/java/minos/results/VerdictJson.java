@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -146,26 +145,10 @@ public final class VerdictJson {
     return root + "\n";
   }
 
-  /**
-   * Reads the run-level outcome: fault evidence, progress and recovery. The history alone cannot
-   * reproduce it.
-   *
-   * @return empty if the run was aborted and has no verdict.json
-   */
-  public static Optional<Outcome> readRunOutcome(RunFolder folder) throws FileAccessException {
-    return folder
-        .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.read(read(root), root))
-        .flatMap(optionalOutcome -> optionalOutcome);
-  }
-
-  /** Reads whether a run was valid; empty without a verdict.json. */
-  public static Optional<Validity> readValidity(RunFolder folder) throws FileAccessException {
-    return readVerdict(folder).map(Verdict::validity);
-  }
-
-  /** The reasons for the verdict of a run; empty without a verdict.json. */
-  public static List<String> readReasons(RunFolder folder) throws FileAccessException {
-    return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
+  /** Reads the outcome of a run; empty if it has not ended, or was killed. */
+  public static Optional<Outcome> read(RunFolder folder) throws FileAccessException {
+    return folder.readJson(
+        StoredJsonFormat.VERDICT, root -> OutcomeJson.read(readVerdict(root), root));
   }
 
   /**
@@ -187,27 +170,12 @@ public final class VerdictJson {
         .toList();
   }
 
-  /**
-   * The fingerprint under which quarantines know each finding of a run, in order, each with that of
-   * its symptom.
-   */
-  public static Map<String, String> readIdentities(RunFolder folder, String workload)
-      throws FileAccessException {
-    return folder
-        .readJson(StoredJsonFormat.VERDICT, root -> OutcomeJson.readIdentities(root, workload))
-        .orElse(Map.of());
-  }
-
   /** The index of the violating operation for each failed object. */
   public static Set<Long> rejectedOpIndices(RunFolder folder) throws FileAccessException {
     return folder.readJson(StoredJsonFormat.VERDICT, root -> root.findValues("refused")).stream()
         .flatMap(List::stream)
         .map(JsonNode::asLong)
         .collect(Collectors.toSet());
-  }
-
-  private static Optional<Verdict> readVerdict(RunFolder folder) throws FileAccessException {
-    return folder.readJson(StoredJsonFormat.VERDICT, VerdictJson::read);
   }
 
   private static void fillBackground(ObjectNode tested, BackgroundResults background) {
@@ -257,11 +225,11 @@ public final class VerdictJson {
     node.put("rule", counterexample.certificate().anomalyName());
   }
 
-  private static Verdict read(JsonNode node) {
+  private static Verdict readVerdict(JsonNode node) {
     return new Verdict(
         Validity.valueOf(node.path("verdict").asText().toUpperCase(Locale.ROOT)),
         node.path("checker").asText(),
         JsonTrees.strings(node.path("reasons")),
-        node.path("parts").valueStream().map(VerdictJson::read).toList());
+        node.path("parts").valueStream().map(VerdictJson::readVerdict).toList());
   }
 }

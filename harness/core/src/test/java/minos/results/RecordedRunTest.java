@@ -66,7 +66,7 @@ class RecordedRunTest {
     folder.write(
         "verdict.json",
         """
-        {"schemaVersion": 1, "tested": {%s}}
+        {"schemaVersion": 1, "verdict": "unknown", "tested": {%s}}
         """
             .formatted(wroteBallast ? "\"ballast\": {\"changes\": 12}" : ""));
     return folder;

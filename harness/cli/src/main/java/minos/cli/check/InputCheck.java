@@ -209,7 +209,7 @@ record InputCheck(
     }
     writeWitness(columns, choice.checker(), checkResult.verdict());
     Outcome runOutcome =
-        VerdictJson.readRunOutcome(folder)
+        VerdictJson.read(folder)
             .orElseGet(() ->
                 Outcome.aborted(
                     "The run was aborted before its verdict, so it is unknown whether its faults "

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -218,7 +217,6 @@ public final class ShrinkCommand implements Callable<Integer> {
     boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());
     return !mayViolateInvariant
-        && VerdictJson.readValidity(folder).filter(it -> it != Validity.INVALID).isPresent()
-        && VerdictJson.readRunOutcome(folder).stream().allMatch(it -> it.findings().isEmpty());
+        && VerdictJson.read(folder).filter(it -> it.findings().isEmpty()).isPresent();
   }
 }

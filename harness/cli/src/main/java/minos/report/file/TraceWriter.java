@@ -134,7 +134,10 @@ public final class TraceWriter {
     Optional<String> sentence = StatisticsJson.readContradictionSentence(folder);
     return sentence.isPresent()
         ? List.of(sentence.get())
-        : VerdictJson.readReasons(folder).stream().limit(REASONS_MAX).toList();
+        : VerdictJson.read(folder).stream()
+            .flatMap(it -> it.verdict().reasons().stream())
+            .limit(REASONS_MAX)
+            .toList();
   }
 
   /**
