@@ -9,9 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
+import minos.cluster.StoreEvent;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
 import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.Scenario;
 import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -94,12 +102,39 @@ class NoPassBesideViolationTest {
     assertTrue(minos(0, "stale", replay).endsWith("fixed\n"));
   }
 
+  @Test
+  @Tag("nightly")
+  void is_like_a_replay_which_confirms_no_fix_without_the_election_that_the_failure_needed()
+      throws Exception {
+    String leads = "leads: {http: \"GET http://{address}:{client}/leads\", value: /term}\n";
+    Files.writeString(folder.resolve(description), STORE + leads);
+    String unused = run(0, "", "--nodes=3");
+    minos.run.Test test = RunInfo.read(new RunFolder(folder.resolve("results/latest"))).test();
+    var pause =
+        new FaultScript.Entry(
+            Fault.byLabel("pause-n3").orElseThrow(), 500_000_000, OptionalLong.of(900_000_000));
+
+    assertTrue(minos(0, "", replayOf(test, pause)).endsWith("fixed\n"));
+    assertTrue(
+        minos(2, "", replayOf(test, pause.lastingUntil(Set.of(StoreEvent.Kind.LEADER))))
+            .contains("had no election"));
+  }
+
+  private List<String> replayOf(minos.run.Test test, FaultScript.Entry fault) throws IOException {
+    var script = Optional.of(new FaultScript("shrunk", List.of(fault), /* repeats= */ true));
+    String json =
+        Scenario.of(test.with(test.faults().withScript(script)), 10, 10, Optional.empty()).toJson();
+    return List.of("replay", Files.writeString(folder.resolve("scenario.json"), json).toString());
+  }
+
   private String run(int exitCode, String bugs, String... arguments) throws IOException {
     List<String> words =
-        new ArrayList<>(
-            List.of("run", "--workload=read-write", "--faults=none", "--nodes=1", "--time=2s"));
+        new ArrayList<>(List.of("run", "--workload=read-write", "--faults=none", "--time=2s"));
     words.add("--program=" + folder.resolve(description));
     words.addAll(List.of(arguments));
+    if (!words.contains("--nodes=3")) {
+      words.add("--nodes=1");
+    }
     return minos(exitCode, bugs, words);
   }
 

@@ -14,6 +14,7 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.SystemUnderTest;
 import minos.execution.TemporaryResultsFolder;
+import minos.fault.schedule.FaultScript;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.results.FileAccessException;
@@ -170,14 +171,24 @@ public final class TimedSearch implements ShrinkSearch {
         result
             .smallest()
             .recording()
-            .map(it ->
-                it.info().test().with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get()))
+            .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test)),
         result.failedRepeats(),
         result.repeats() - context.otherFindingCount().get(),
         context.rounds().get(),
         List.copyOf(context.seenCauses()),
         isForSuite ? Map.of() : context.otherFindingRuns());
+  }
+
+  /**
+   * Shrinking may have removed the fault that caused an election. Replays must not demand one then.
+   */
+  private Test scenarioTest(FinishedRun failed) {
+    Test test = failed.info().test().with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get());
+    return failed.coverage().leaderChanges().orElse(0) > 0
+        ? test
+        : test.with(
+            test.faults().withScript(test.faults().script().map(FaultScript::withoutElections)));
   }
 
   @Override

@@ -13,6 +13,7 @@ import minos.cli.StatusLine;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
+import minos.fault.schedule.FaultScript;
 import minos.outcome.Finding;
 import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
@@ -62,8 +63,10 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     final List<List<NotTested>> notTested = new ArrayList<>();
     int valid;
 
-    /** The last round of a run may be cut short, so it is not among these. */
+    /** The rounds of the valid runs that reached the situation of the failure. */
     int validRounds;
+
+    int missedRounds;
 
     int unknown;
 
@@ -89,7 +92,13 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     InterruptHandlers.install(
         runs.runner, runs.status::onWarning, InterruptHandlers.NO_FURTHER_RUN);
     runs.runner.run(runs);
-    return runs.tally;
+    Tally tally = runs.tally;
+    if (tally.missedRounds > 0) {
+      console.say(
+          "%d of %d rounds had no election, unlike the failure, and do not count"
+              .formatted(tally.missedRounds, tally.missedRounds + tally.validRounds));
+    }
+    return tally;
   }
 
   private boolean isDecided() {
@@ -134,29 +143,34 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     List<Finding> findings = all.stream().filter(plan.isAccepted().negate()).toList();
     boolean isAccepted = findings.isEmpty() && !all.isEmpty();
     // An accepted finding that ended nothing and left no doubt does not keep a run from passing.
-    boolean hasPassed =
+    boolean isClean =
         validity == Validity.VALID
             || (isAccepted
                 && !report.test().get(RunOptions.FAIL_FAST)
                 && report.outcome().doubts().isEmpty());
+    int rounds = Math.max(1, report.finished().rounds() - 1); // the last one may be cut short
+    int reached = reachedRounds(report, rounds);
+    tally.missedRounds += isClean ? rounds - reached : 0;
     console.say(
         "%3d  %-16s %s%s"
             .formatted(
                 tally.runs() + 1,
                 validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
                 Durations.readable(nanos),
-                isAccepted ? "  another finding, which is quarantined" : ""));
+                isClean && reached == 0
+                    ? "  but no other node came to lead"
+                    : isAccepted ? "  another finding, which is quarantined" : ""));
     // One report for each way to end is enough.
     boolean isFirstOfItsKind = false;
     if (!findings.isEmpty()) {
       isFirstOfItsKind =
           tally.failures.isEmpty() || (validity == Validity.INVALID && !tally.hasViolation());
       tally.failures.add(findings);
-    } else if (hasPassed) {
+    } else if (isClean && reached > 0) {
       tally.valid++;
-      tally.validRounds += Math.max(1, report.finished().rounds() - 1);
+      tally.validRounds += reached;
     } else {
-      isFirstOfItsKind = tally.unknown++ == 0 && !isAccepted;
+      isFirstOfItsKind = tally.unknown++ == 0 && !isAccepted && !isClean;
     }
     if (isFirstOfItsKind) {
       console.print(TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true));
@@ -165,6 +179,15 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     if (isDecided()) {
       active.forEach(Job::cancel);
     }
+  }
+
+  /** A round without the election that the failure needed proves nothing. */
+  private static int reachedRounds(RunReport report, int rounds) {
+    boolean needsElection =
+        report.test().faults().script().filter(FaultScript::awaitsElection).isPresent();
+    return needsElection
+        ? Math.min(rounds, report.finished().coverage().leaderChanges().orElse(rounds))
+        : rounds;
   }
 
   @Override

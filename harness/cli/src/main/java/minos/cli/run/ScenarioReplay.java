@@ -130,7 +130,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     String unknownNote =
         valid == runs
             ? ""
-            : "; %d ended as unknown or quarantined, and prove nothing".formatted(runs - valid);
+            : "; %d ended as unknown or do not count, and prove nothing".formatted(runs - valid);
     if (scenario.failedRuns() == 0 || valid == 0) {
       return counts + ": that says nothing about a fix" + unknownNote;
     }

@@ -222,6 +222,25 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return repeats ? Math.max(1, Math.ceilDiv(faults, entries.size())) : 1;
   }
 
+  /** Whether a round is only complete once another node leads. */
+  public boolean awaitsElection() {
+    return entries.stream().anyMatch(entry -> entry.until().contains(StoreEvent.Kind.LEADER));
+  }
+
+  /** A copy whose faults wait for no election. */
+  public FaultScript withoutElections() {
+    return new FaultScript(
+        source,
+        entries.stream()
+            .map(it ->
+                it.lastingUntil(
+                    it.until().contains(StoreEvent.Kind.WRITE)
+                        ? Set.of(StoreEvent.Kind.WRITE)
+                        : Set.of()))
+            .toList(),
+        repeats);
+  }
+
   /** The different faults in this script. */
   public List<NamedFaults> distinctFaults() {
     return entries.stream()
