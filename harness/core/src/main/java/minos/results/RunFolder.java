@@ -70,13 +70,18 @@ public record RunFolder(Path path) {
     Path testFolder = resultsFolder.resolve(safeName);
     try {
       Files.createDirectories(testFolder);
-      Path path = createUniqueFolder(testFolder, started);
-      updateLink(testFolder.resolve(LATEST), path.getFileName());
-      updateLink(resultsFolder.resolve(LATEST), resultsFolder.relativize(path));
-      return new RunFolder(path);
+      RunFolder folder = new RunFolder(createUniqueFolder(testFolder, started));
+      folder.markLatest(resultsFolder);
+      return folder;
     } catch (IOException e) {
       throw FileAccessException.writeError(testFolder, e);
     }
+  }
+
+  /** Makes this the latest run of its test, and of all. */
+  public void markLatest(Path resultsFolder) {
+    updateLink(path.resolveSibling(LATEST), path.getFileName());
+    updateLink(resultsFolder.resolve(LATEST), resultsFolder.relativize(path));
   }
 
   /**

@@ -76,7 +76,8 @@ public final class RecordedSchedules {
   static FaultScript.Entry awaitingItsEvents(FaultScript.Entry fault, History history) {
     long end = fault.endNanos().orElse(Long.MAX_VALUE);
     Set<StoreEvent.Kind> events = new HashSet<>();
-    long writesCountFrom = fault.startNanos();
+    // A fault takes a moment to begin, so the first writes may have come before it.
+    long writesCountFrom = fault.startNanos() + (end - fault.startNanos()) / 2;
     Optional<String> leader = fault.leader();
     for (Op op : history.ops()) {
       Optional<String> reported = leaderIn(op);

@@ -28,8 +28,8 @@ class RecordedEventsTest {
     "12, 13, 14, leader write",
     "15, 13, 14, leader",
     "12, 13, 21, leader",
-    "21, 13, 14, write",
-    "21,  9, 14, ''",
+    "21, 16, 17, write",
+    "21, 11, 14, ''",
     " 5, 21, 22, ''"
   })
   void awaits_the_election_during_it_and_a_whole_write_after_that(

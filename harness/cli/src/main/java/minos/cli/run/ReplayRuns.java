@@ -19,6 +19,7 @@ import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
+import minos.results.RunFolder;
 import minos.run.RunOptions;
 import minos.run.StoreMemory;
 import minos.run.series.Footprint;
@@ -38,6 +39,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
   private final List<Job<RunReport, Exception>> active = new ArrayList<>();
   private final Tally tally = new Tally();
   private int started;
+  private Optional<RunFolder> failedRun = Optional.empty();
 
   /**
    * What to run, and how often.
@@ -92,6 +94,8 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     InterruptHandlers.install(
         runs.runner, runs.status::onWarning, InterruptHandlers.NO_FURTHER_RUN);
     runs.runner.run(runs);
+    // Runs that began after it were cut short, and are of no interest.
+    runs.failedRun.ifPresent(it -> it.markLatest(plan.requests().apply(0).resultsFolder()));
     Tally tally = runs.tally;
     if (tally.missedRounds > 0) {
       console.say(
@@ -177,7 +181,8 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     }
     tally.notTested.add(report.finished().coverage().notTested());
     if (isDecided()) {
-      active.forEach(Job::cancel);
+      active.forEach(Job::stop);
+      failedRun = Optional.of(report.finished().folder());
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import minos.check.Validity;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -193,30 +194,26 @@ public final class ShrinkCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the named run. If that is {@code latest} and it has no finding, picks the latest failed
-   * run instead.
+   * Returns the named run. If that is {@code latest} and it is valid, picks the latest failed run
+   * instead.
    */
   private RunFolder chooseRun() throws BadArguments, FileAccessException {
     RunFolder named = RunArgument.open(results.folder(), run);
-    if (!run.equals(RunFolder.LATEST) || !hasNothingToShrink(named)) {
+    if (!run.equals(RunFolder.LATEST) || !isCertainlyValid(named)) {
       return named;
     }
     Optional<RunFolder> failed = RunFolder.latestFailed(results.folder());
     failed.ifPresent(folder ->
         console.say(
-            "the latest run has no finding; this is the latest with a violation: "
-                + folder.path()));
+            "the latest run is valid; this is the latest with a violation: " + folder.path()));
     return failed.orElse(named);
   }
 
-  /**
-   * Whether the run is valid, or was only cut short, as the last of a replay may be. Never true for
-   * a simulated run with a history: its nodes may have violated an invariant.
-   */
-  private static boolean hasNothingToShrink(RunFolder folder) throws FileAccessException {
+  /** Never true for a simulated run with a history: its nodes may have violated an invariant. */
+  private static boolean isCertainlyValid(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =
         RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());
     return !mayViolateInvariant
-        && VerdictJson.read(folder).filter(it -> it.findings().isEmpty()).isPresent();
+        && VerdictJson.read(folder).filter(it -> it.validity() == Validity.VALID).isPresent();
   }
 }
