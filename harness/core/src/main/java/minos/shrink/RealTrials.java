@@ -31,6 +31,8 @@ public final class RealTrials<R> implements Trials {
   /** The final scenario's load lasts 5 * MTTF, for a 99% chance. */
   private static final double RESULT_MTTF_FACTOR = 5;
 
+  private static final int FAILURES_TO_SHORTEN = 4;
+
   private static final Duration LOAD_MIN = Duration.ofSeconds(8);
   private static final Duration LOAD_MAX = Duration.ofSeconds(30);
   private static final Duration RESULT_LOAD_MAX = Duration.ofSeconds(90);
@@ -273,6 +275,8 @@ public final class RealTrials<R> implements Trials {
         batch.failed.stream()
             .map(it -> it.run().failedAtNanos())
             .max(Comparator.naturalOrder())
+            // Otherwise the shorter runs would fail less often than was measured.
+            .filter(any -> batch.passedRuns == 0 && batch.failed.size() >= FAILURES_TO_SHORTEN)
             .map(nanos ->
                 Duration.ofNanos(
                         Math.max(LOAD_MIN.toNanos(), 2 * nanos + smallestSchedule.endNanos()))

@@ -243,6 +243,21 @@ class RealTrialsTest {
   }
 
   @Test
+  void keeps_the_whole_load_of_a_scenario_that_has_also_passed() {
+    AtomicInteger runs = new AtomicInteger();
+    RealTrials.Result<String> result =
+        shrinkWith(
+            LONG,
+            WHOLE.withFaults(List.of(kill("n1", 4))),
+            false,
+            schedule ->
+                new Immediate(schedule, it -> kills(it, "n1") && runs.getAndIncrement() % 3 < 2));
+
+    assertTrue(result.failedRepeats() >= 4, result::toString);
+    assertEquals(Optional.empty(), result.sufficientLoad());
+  }
+
+  @Test
   void sends_no_recorded_operations_to_nodes_of_which_another_may_lead() {
     RunSchedule least =
         shrinkWith(
