@@ -1,6 +1,7 @@
 package minos.scenario;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,9 +100,7 @@ public record RunShrinker(
       Optional<Finding> finding =
           runner.isOver()
               ? Optional.empty()
-              : TimedSearch.recheckFindings(recorded, workload, runner).stream()
-                  .filter(isRecorded)
-                  .findFirst();
+              : recheckFindings().stream().filter(isRecorded).findFirst();
       if (finding.isPresent()) {
         // A suite tracks each cause as a finding of its own.
         WantedBug bug =
@@ -126,6 +125,11 @@ public record RunShrinker(
     }
   }
 
+  private List<Finding> recheckFindings() {
+    return TimedSearch.recheckFindings(
+        recorded, workload, Duration.ofNanos(runner.budgetNanos() / 2));
+  }
+
   private Optional<ShrinkSearch> searchBesideAccepted(TemporaryResultsFolder folder)
       throws FileAccessException {
     AcceptedFindings accepted = AcceptedFindings.of(system);
@@ -134,7 +138,7 @@ public record RunShrinker(
         stored.stream()
             .min(Comparator.comparing(it -> accepted.entryFor(it, workload.name()).isPresent()));
     Optional<Finding> finding =
-        TimedSearch.recheckFindings(recorded, workload, runner).stream()
+        recheckFindings().stream()
             .min(Comparator.comparing(it -> wanted.filter(it::isSameBugAs).isEmpty()));
     if (finding.isEmpty()) {
       return Optional.empty();

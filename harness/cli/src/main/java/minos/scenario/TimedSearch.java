@@ -27,7 +27,6 @@ import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
 import minos.run.series.Footprint;
-import minos.run.series.TestRunner;
 import minos.shrink.FailedRun;
 import minos.shrink.RealTrials;
 import minos.shrink.RecordedSchedules;
@@ -37,6 +36,9 @@ import minos.shrink.WantedBug;
 
 /** Searches with runs that may fail only sometimes, and so are repeated. */
 public final class TimedSearch implements ShrinkSearch {
+  private static final Duration RECHECK_LIMIT = Duration.ofSeconds(10);
+  private static final Duration ROUNDS_LOAD = Duration.ofSeconds(20);
+
   private final RunShrinker job;
   private final WantedBug bug;
   private final boolean isForSuite;
@@ -61,15 +63,7 @@ public final class TimedSearch implements ShrinkSearch {
     this.job = job;
     this.bug = bug;
     this.isForSuite = purpose == Purpose.SUITE;
-    this.original =
-        new FailedRun<>(
-            schedule(recorded, job.system()),
-            recorded.history(),
-            ShrinkCandidateRun.contradiction(bug.finding()),
-            ShrinkCandidateRun.findingNanos(
-                bug.finding(), VerdictJson.readBallastViolationTimes(recorded.folder())),
-            ShrinkCandidateRun.messageFaults(recorded.folder(), test),
-            /* recording= */ Optional.empty());
+    this.original = failedRun(recorded, job.system(), bug.finding());
     this.context =
         new ShrinkCandidateRun.Context(
             test,
@@ -95,13 +89,41 @@ public final class TimedSearch implements ShrinkSearch {
             job.listener());
   }
 
+  private static FailedRun<Optional<FinishedRun>> failedRun(
+      RecordedRun recorded, SystemUnderTest system, Finding finding) throws FileAccessException {
+    return new FailedRun<>(
+        schedule(recorded, system),
+        recorded.history(),
+        ShrinkCandidateRun.contradiction(finding),
+        ShrinkCandidateRun.findingNanos(
+            finding, VerdictJson.readBallastViolationTimes(recorded.folder())),
+        ShrinkCandidateRun.messageFaults(recorded.folder(), recorded.info().test()),
+        /* recording= */ Optional.empty());
+  }
+
+  /**
+   * Tests that repeat the faults nearest to a run's failure, as shrinking begins; the smallest
+   * first.
+   */
+  public static List<Test> nearestRounds(
+      RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
+    Optional<Finding> finding =
+        recheckFindings(recorded, workload, RECHECK_LIMIT).stream().findFirst();
+    if (finding.isEmpty() || !system.clientsSwitchNodes()) {
+      return List.of();
+    }
+    return failedRun(recorded, system, finding.get()).nearestRounds(ROUNDS_LOAD).stream()
+        .map(it -> it.toTest(recorded.testWithoutUnusedBallast()))
+        .toList();
+  }
+
   /**
    * Returns the findings of a run. Rechecks the history, since the stored verdict only references
    * the contradicting operations.
    */
-  static List<Finding> recheckFindings(RecordedRun recorded, Workload workload, TestRunner runner) {
-    Duration halfOfBudget = Duration.ofNanos(runner.budgetNanos() / 2);
-    Limits limits = new Limits(halfOfBudget, Limits.DEFAULT.memoryBytes());
+  static List<Finding> recheckFindings(
+      RecordedRun recorded, Workload workload, Duration timeLimit) {
+    Limits limits = new Limits(timeLimit, Limits.DEFAULT.memoryBytes());
     Checker checker =
         RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
     Verdict verdict = new TimedCheck(limits).check(recorded.history(), checker).verdict();

@@ -44,6 +44,17 @@ public record FailedRun<R>(
         recording);
   }
 
+  /**
+   * Rounds of the faults nearest to the failure, which repeat under a generated load; the smallest
+   * first.
+   */
+  public List<RunSchedule> nearestRounds(Duration load) {
+    return NearestFaults.candidates(this, load).stream()
+        .map(Reduction::schedule)
+        .filter(it -> !it.faults().isEmpty())
+        .toList();
+  }
+
   /** Returns a copy that replays the recorded operations instead of generating new ones. */
   FailedRun<R> withRecordedOperations() {
     RunSchedule fixedOpsSchedule =

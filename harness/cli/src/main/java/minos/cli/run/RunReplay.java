@@ -19,6 +19,7 @@ import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
+import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.SoftwareVersions;
@@ -28,6 +29,7 @@ import minos.run.Test;
 import minos.run.series.ConfidenceInterval;
 import minos.run.series.TestRunner;
 import minos.scenario.AcceptedFindings;
+import minos.scenario.TimedSearch;
 
 /**
  * Repeats a run, and says whether it came out as before.
@@ -96,17 +98,9 @@ record RunReplay(
         : ExitCode.of(verdicts.stream().reduce(Validity.VALID, Validity::and));
   }
 
-  /**
-   * Real programs fail only sometimes. The recorded faults and the seed miss different failures, so
-   * they take turns.
-   */
   private int seekFailure(RunRequest withRecordedFaults, List<Finding> own) throws Exception {
     Test test = withRecordedFaults.test();
-    Test original = RunInfo.read(recorded.orElseThrow()).test();
-    List<Test> ways =
-        original.deployment().equals(test.deployment())
-            ? List.of(test, original.withNodeChecks(test.faults().checksNodes()))
-            : List.of(test);
+    List<Test> ways = waysToFail(withRecordedFaults);
     String workload = test.clients().workload();
     AcceptedFindings accepted = AcceptedFindings.of(withRecordedFaults.system());
 
@@ -122,6 +116,7 @@ record RunReplay(
                 number ->
                     withRecordedFaults.with(
                         ways.get(number % ways.size())
+                            .withNodeChecks(test.faults().checksNodes())
                             .with(RunOptions.FAIL_FAST, others.entries().isEmpty())),
                 /* passesNeeded= */ any -> TRIES,
                 /* runsMax= */ any -> TRIES,
@@ -137,6 +132,34 @@ record RunReplay(
     return tally.failures.isEmpty() && tally.runs() == TRIES && 2 * tally.valid > TRIES
         ? ExitCode.VALID
         : ExitCode.UNKNOWN;
+  }
+
+  /**
+   * Real programs fail only sometimes, and each way to repeat a run misses other failures. So they
+   * take turns: rounds of the faults around the failure, all recorded faults, and the seed.
+   */
+  private List<Test> waysToFail(RunRequest withRecordedFaults) throws FileAccessException {
+    Test test = withRecordedFaults.test();
+    RunFolder folder = recorded.orElseThrow();
+    Test original = RunInfo.read(folder).test();
+    if (!original.deployment().equals(test.deployment())
+        || !Files.exists(folder.faultsFile())
+        || original.faults().script().isPresent()) {
+      return List.of(test);
+    }
+    List<Test> rounds =
+        TimedSearch.nearestRounds(
+            RecordedRun.read(folder),
+            withRecordedFaults.runnableTest().workload(),
+            withRecordedFaults.system());
+    // The two nearest faults are too few more often than four are too many.
+    return rounds.isEmpty()
+        ? List.of(test, original)
+        : List.of(
+            rounds.get(Math.min(1, rounds.size() - 1)),
+            test,
+            rounds.get(Math.min(2, rounds.size() - 1)),
+            original);
   }
 
   private boolean warnIfOtherVersion(String recorded) {
