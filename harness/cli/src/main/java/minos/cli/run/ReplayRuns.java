@@ -143,41 +143,32 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
       return; // it was cut short
     }
     Validity validity = report.outcome().validity();
-    List<Finding> all = report.outcome().distinctFindings();
-    List<Finding> findings = all.stream().filter(plan.isAccepted().negate()).toList();
-    boolean isAccepted = findings.isEmpty() && !all.isEmpty();
+    List<Finding> findings =
+        report.outcome().distinctFindings().stream().filter(plan.isAccepted().negate()).toList();
+    boolean hasOnlyAccepted = findings.isEmpty() && !report.outcome().findings().isEmpty();
     // An accepted finding that ended nothing and left no doubt does not keep a run from passing.
-    boolean isClean =
+    boolean hasPassed =
         validity == Validity.VALID
-            || (isAccepted
+            || (hasOnlyAccepted
                 && !report.test().get(RunOptions.FAIL_FAST)
                 && report.outcome().doubts().isEmpty());
-    int rounds = Math.max(1, report.finished().rounds() - 1); // the last one may be cut short
-    int reached = reachedRounds(report, rounds);
-    tally.missedRounds += isClean ? rounds - reached : 0;
     console.say(
         "%3d  %-16s %s%s"
             .formatted(
                 tally.runs() + 1,
                 validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
                 Durations.readable(nanos),
-                isClean && reached == 0
-                    ? "  but no other node came to lead"
-                    : isAccepted ? "  another finding, which is quarantined" : ""));
-    // One report for each way to end is enough.
-    boolean isFirstOfItsKind = false;
+                hasOnlyAccepted ? "  another finding, which is quarantined" : ""));
     if (!findings.isEmpty()) {
-      isFirstOfItsKind =
-          tally.failures.isEmpty() || (validity == Validity.INVALID && !tally.hasViolation());
+      explainIf(
+          tally.failures.isEmpty() || (validity == Validity.INVALID && !tally.hasViolation()),
+          report);
       tally.failures.add(findings);
-    } else if (isClean && reached > 0) {
-      tally.valid++;
-      tally.validRounds += reached;
+    } else if (hasPassed) {
+      countPass(report);
     } else {
-      isFirstOfItsKind = tally.unknown++ == 0 && !isAccepted && !isClean;
-    }
-    if (isFirstOfItsKind) {
-      console.print(TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true));
+      explainIf(tally.unknown == 0 && !hasOnlyAccepted, report);
+      tally.unknown++;
     }
     tally.notTested.add(report.finished().coverage().notTested());
     if (isDecided()) {
@@ -186,13 +177,28 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     }
   }
 
+  private void explainIf(boolean isFirstOfItsKind, RunReport report) {
+    if (isFirstOfItsKind) {
+      console.print(TerminalReport.brief(report, console.columns(), /* isRepeatable= */ true));
+    }
+  }
+
   /** A round without the election that the failure needed proves nothing. */
-  private static int reachedRounds(RunReport report, int rounds) {
+  private void countPass(RunReport report) {
+    int rounds = Math.max(1, report.finished().rounds() - 1); // the last one may be cut short
     boolean needsElection =
         report.test().faults().script().filter(FaultScript::awaitsElection).isPresent();
-    return needsElection
-        ? Math.min(rounds, report.finished().coverage().leaderChanges().orElse(rounds))
-        : rounds;
+    int reached =
+        needsElection
+            ? Math.min(rounds, report.finished().coverage().leaderChanges().orElse(rounds))
+            : rounds;
+    tally.validRounds += reached;
+    tally.missedRounds += rounds - reached;
+    if (reached > 0) {
+      tally.valid++;
+    } else {
+      tally.unknown++;
+    }
   }
 
   @Override
