@@ -1,7 +1,9 @@
 package minos.model;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Other results of add and remove are not checked. {@code read} returns each element once, in any
  * order; a null read matches any state.
  */
-public record Elements() implements Model<Set<Object>> {
+public record Elements() implements Model<Set<Object>>, CellModel {
 
   @Override
   public String name() {
@@ -107,6 +109,25 @@ public record Elements() implements Model<Set<Object>> {
       case "add", "remove" -> call.known() && reportsNoChange(call);
       default -> true;
     };
+  }
+
+  /** Each element is a cell that says whether the set has it. */
+  @Override
+  public Map<Object, Access> cellAccesses(Call call) {
+    Map<Object, Access> accesses = new LinkedHashMap<>();
+    if (!onlyReads(call)) {
+      accesses.put(
+          CollectionModelFunctions.requireElement(this, call),
+          Access.write(call.f().equals("add")));
+    } else if (call.f().equals("read") && call.result() instanceof List<?> elements) {
+      elements.forEach(element -> accesses.put(element, Access.read(true)));
+    }
+    return accesses;
+  }
+
+  @Override
+  public Object initialValueOf(Object cell) {
+    return false;
   }
 
   private boolean reportsNoChange(Call call) {

@@ -1,6 +1,7 @@
 package minos.model;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * write. A transaction reads its own writes. The operation name, usually {@code txn}, is ignored,
  * since some histories use {@code read} for read-only transactions.
  */
-public final class MultiRegister implements Model<Map<String, Object>> {
+public final class MultiRegister implements Model<Map<String, Object>>, CellModel {
   private final Optional<Object> initial;
   private final NilReads nilReads;
 
@@ -64,7 +65,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   public Optional<Map<String, Object>> step(Map<String, Object> state, Call call) {
     Map<String, Object> after = new TreeMap<>(state);
     for (Step step : steps(call)) {
-      Object startValue = atFirst(initial.orElse(null), step.register());
+      Object startValue = initialValueOf(step.register());
       Object currentValue =
           after.containsKey(step.register()) ? after.get(step.register()) : startValue;
       if (!step.isRead()) {
@@ -77,6 +78,27 @@ public final class MultiRegister implements Model<Map<String, Object>> {
       }
     }
     return Optional.of(after);
+  }
+
+  @Override
+  public Map<Object, Access> cellAccesses(Call call) {
+    Map<Object, Access> accesses = new LinkedHashMap<>();
+    for (Step step : steps(call)) {
+      if (!step.isRead()) {
+        Access earlier = accesses.getOrDefault(step.register(), Access.NONE);
+        accesses.put(
+            step.register(),
+            new Access(earlier.finds(), earlier.found(), /* leaves= */ true, step.value()));
+      } else if (constrainsState(step, call)) {
+        accesses.putIfAbsent(step.register(), Access.read(step.value()));
+      }
+    }
+    return accesses;
+  }
+
+  @Override
+  public @Nullable Object initialValueOf(Object cell) {
+    return atFirst(initial.orElse(null), cell.toString());
   }
 
   /** The initial value of a register; {@code initial} is one value for all, or a map by name. */

@@ -1,5 +1,6 @@
 package minos.model;
 
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param initialValue the value before the first write; null for nil
  */
 public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialValue)
-    implements Model<Optional<Object>> {
+    implements Model<Optional<Object>>, CellModel {
   private static final KeyValue KEY_VALUE = new KeyValue();
 
   @Override
@@ -37,10 +38,33 @@ public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialVa
             : KEY_VALUE
                 .step(state, call)
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
-    boolean returnsOldValue =
-        call.known() && (operationKind == OneValue.Deed.READ || operationKind == updateKind);
-    boolean returnedWrongValue = returnsOldValue && !emptyStringAsNil(call.result()).equals(state);
+    boolean returnedWrongValue =
+        returnsOldValue(call) && !emptyStringAsNil(call.result()).equals(state);
     return returnedWrongValue ? Optional.empty() : nextState;
+  }
+
+  private boolean returnsOldValue(Call call) {
+    OneValue.Deed operationKind = KEY_VALUE.deed(call.f()).orElseThrow();
+    return call.known() && (operationKind == OneValue.Deed.READ || operationKind == updateKind);
+  }
+
+  @Override
+  public Map<Object, Access> cellAccesses(Call call) {
+    if (returnsOldValue(call)) {
+      Optional<Object> old = emptyStringAsNil(call.result());
+      Object left = step(old, call).orElse(old).orElse(null);
+      return Map.of(
+          ONLY_CELL, new Access(/* finds= */ true, old.orElse(null), !onlyReads(call), left));
+    }
+    Access access = KEY_VALUE.cellAccesses(call).getOrDefault(ONLY_CELL, Access.NONE);
+    return access.leaves()
+        ? Map.of(ONLY_CELL, Access.write(emptyStringAsNil(access.left()).orElse(null)))
+        : Map.of();
+  }
+
+  @Override
+  public @Nullable Object initialValueOf(Object cell) {
+    return initial().orElse(null);
   }
 
   static Optional<Object> emptyStringAsNil(@Nullable Object value) {

@@ -1,13 +1,14 @@
 package minos.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import minos.history.Mismatch;
 import org.jspecify.annotations.Nullable;
 
 /** The base class of register models. The state is a single value, or nil. */
-public abstract sealed class OneValue implements Model<Optional<Object>>
+public abstract sealed class OneValue implements Model<Optional<Object>>, CellModel
     permits Register, CasRegister, KeyValue {
 
   /** The kind of an operation, derived from its name. */
@@ -68,6 +69,21 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
       case SWAP -> MismatchCalls.is(call) ? Optional.empty() : Optional.of(cas(call));
       case APPEND -> Optional.empty();
     };
+  }
+
+  @Override
+  public final Map<Object, Access> cellAccesses(Call call) {
+    if (MismatchCalls.is(call)) {
+      return Map.of();
+    }
+    return Map.of(
+        ONLY_CELL,
+        access(call).orElseGet(() -> Access.write(new Appended(String.valueOf(call.argument())))));
+  }
+
+  @Override
+  public final @Nullable Object initialValueOf(Object cell) {
+    return initial.orElse(null);
   }
 
   /** The outer Optional is empty if the call is illegal; the inner one if the new value is nil. */

@@ -1,6 +1,7 @@
 package minos.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * value]}. A write or cas increments the version and returns it; a read returns version and value.
  * A null version is not checked. A read of {@code [null, null]} means that nothing was written yet.
  */
-public record VersionedRegister() implements Model<VersionedRegister.State> {
+public record VersionedRegister() implements Model<VersionedRegister.State>, CellModel {
   private static final int VERSION_INDEX = 0;
   private static final int VALUE_INDEX = 1;
 
@@ -82,6 +83,26 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
     }
     throw new IllegalArgumentException(
         "%s of a versioned register has [version, value], not %s".formatted(call.f(), value));
+  }
+
+  @Override
+  public Map<Object, Access> cellAccesses(Call call) {
+    if (call.f().equals("read")) {
+      Object value = call.result() == null ? null : pairElement(call, call.result(), VALUE_INDEX);
+      return call.known() ? Map.of(ONLY_CELL, Access.read(value)) : Map.of();
+    }
+    Object value = pairElement(call, call.argument(), VALUE_INDEX);
+    if (call.f().equals("cas") && value instanceof List<?> pair) {
+      return MismatchCalls.is(call)
+          ? Map.of()
+          : Map.of(ONLY_CELL, Access.compareAndSet(pair.getFirst(), pair.getLast()));
+    }
+    return Map.of(ONLY_CELL, Access.write(value));
+  }
+
+  @Override
+  public @Nullable Object initialValueOf(Object cell) {
+    return null;
   }
 
   @Override

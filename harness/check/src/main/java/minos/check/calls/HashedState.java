@@ -11,9 +11,9 @@ import minos.history.RecordFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a state as a hash key and estimates its size. {@link #byContent} computes a hash of its
- * own, since Java hashes a map or set by summing: bank states such as {@code {a=1, b=9}} and {@code
- * {a=2, b=8}} would collide.
+ * Wraps a state as a hash key and estimates its size. It computes a hash of its own, since Java
+ * hashes a map or set by summing: bank states such as {@code {a=1, b=9}} and {@code {a=2, b=8}}
+ * would collide.
  */
 final class HashedState {
   /**
@@ -38,18 +38,9 @@ final class HashedState {
   private final int hash;
   private int elementCount;
 
-  private HashedState(Object state, int remainingDepth) {
+  HashedState(Object state) {
     this.state = state;
-    this.hash = Long.hashCode(hashOf(state, remainingDepth));
-  }
-
-  /** Wraps a state, using its own {@code hashCode}. */
-  static HashedState of(Object state) {
-    return new HashedState(state, /* remainingDepth= */ 0);
-  }
-
-  static HashedState byContent(Object state) {
-    return new HashedState(state, DEPTH_MAX);
+    this.hash = Long.hashCode(hashOf(state, DEPTH_MAX));
   }
 
   int elementCount() {

@@ -268,7 +268,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   private int internExact(S state) {
     return numberByState.computeIfAbsent(
-        isCustomModel ? HashedState.byContent(state) : HashedState.of(state),
+        new HashedState(state),
         hashed -> {
           lastAssignedNumber = inUse.nextClearBit(lastAssignedNumber);
           inUse.set(lastAssignedNumber);

@@ -16,10 +16,12 @@ import minos.check.calls.CountedMismatches;
 import minos.check.calls.RegisterCalls;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
+import minos.check.refute.CountBoundsCheck;
 import minos.check.refute.CustomModelRefutation;
 import minos.check.refute.MismatchContradictionFinder;
 import minos.check.refute.RefutationFinder;
 import minos.check.refute.ValueOriginFinder;
+import minos.check.refute.ValueSourceCheck;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
@@ -32,6 +34,7 @@ import minos.check.special.register.ZoneCheck;
 import minos.check.special.register.ZoneRefutation;
 import minos.history.Columns;
 import minos.history.Operation;
+import minos.model.Model;
 
 /**
  * Checks one object: with a fast algorithm if there is one for its operations, otherwise by search.
@@ -50,6 +53,17 @@ record ObjectCheck(
 
   /** The search states that an explanation may visit, in addition to two for each call. */
   private static final int BASE_CONFIGURATIONS_TO_EXPLAIN = 1_000;
+
+  /** The same for a violation that one pass has found. */
+  private static final int BASE_CONFIGURATIONS_AFTER_PASS = 30_000;
+
+  /** The search states for each call that suffice to find an order, and to rule out all orders. */
+  private static final int CONFIGURATIONS_TO_FIND = 3;
+
+  private static final int CONFIGURATIONS_TO_EXHAUST = 50;
+
+  /** With more calls of unknown outcome, a search hardly ever rules out all orders. */
+  private static final int FEW_CRASHED_CALLS = 8;
 
   Verdict check() {
     try {
@@ -82,8 +96,34 @@ record ObjectCheck(
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
       case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
-      case ObjectAlgorithm.Search it -> search(it.input());
+      case ObjectAlgorithm.Search it -> refuteOrSearch(it.input());
     };
+  }
+
+  /**
+   * Searches without limit only if no single pass finds a violation. A search that ends soon still
+   * explains it better, since it knows the first refused call and the possible states.
+   */
+  private Verdict refuteOrSearch(SearchInput input) {
+    Model<?> model = callsByObject.model();
+    Optional<Counterexample> found =
+        checker.onlySearches()
+            ? Optional.empty()
+            : CountBoundsCheck.find(model, input.calls())
+                .or(() -> ValueSourceCheck.find(model, input.calls()));
+    if (found.isEmpty()) {
+      return search(input);
+    }
+    Calls calls = input.calls();
+    boolean mayEnd = calls.where(calls::isCrashed).count() <= FEW_CRASHED_CALLS;
+    long perCall = mayEnd ? CONFIGURATIONS_TO_EXHAUST : CONFIGURATIONS_TO_FIND;
+    return explainOrFallBack(
+        () -> input,
+        BASE_CONFIGURATIONS_AFTER_PASS + perCall * calls.size(),
+        () ->
+            found.get().certificate() instanceof Certificate.InProse
+                ? Verdict.invalid(name, found.get())
+                : invalid(found.get()));
   }
 
   /** Searches only if neither an order nor a contradiction is found at once. */
@@ -199,15 +239,21 @@ record ObjectCheck(
    * budget.
    */
   private Verdict explainOrFallBack(int callCount, Supplier<Counterexample> fallback) {
+    return explainOrFallBack(
+        () -> callsByObject.searchInput(key),
+        BASE_CONFIGURATIONS_TO_EXPLAIN + 2L * callCount,
+        () -> Verdict.invalid(name, fallback.get()));
+  }
+
+  private Verdict explainOrFallBack(
+      Supplier<SearchInput> input, long maxConfigurations, Supplier<Verdict> fallback) {
     if (checker.isBrief()) {
       return invalidWithoutCounterexample();
     }
-    SearchBudget smallBudget = budget.limitedTo(BASE_CONFIGURATIONS_TO_EXPLAIN + 2L * callCount);
+    SearchBudget smallBudget = budget.limitedTo(maxConfigurations);
     Verdict searched =
-        new ObjectCheck(name, callsByObject, key, smallBudget, checker).byGeneralSearch();
-    return searched.validity() == Validity.INVALID
-        ? searched
-        : Verdict.invalid(name, fallback.get());
+        new ObjectCheck(name, callsByObject, key, smallBudget, checker).search(input.get());
+    return searched.validity() == Validity.INVALID ? searched : fallback.get();
   }
 
   /**

@@ -29,6 +29,17 @@ public final class ContradictionShrinker {
   private static final int READS_NOTHING = RegisterTransitions.ANY;
   private static final int WRITES_NOTHING = RegisterTransitions.ANY;
 
+  /**
+   * The verdict waits for the shrinking, so that gets a few seconds. They are counted in steps of
+   * the search, so that the core does not depend on the speed of the machine.
+   */
+  private static final long BASE_STEPS = 1_500_000;
+
+  private static final long STEPS_PER_CALL = 20;
+
+  /** In a pass over all calls, this many take as long as a step. */
+  private static final int CALLS_PER_STEP = 8;
+
   private final Calls calls;
   private final StateTransitions transitions;
   private final int refusedCall;
@@ -41,7 +52,7 @@ public final class ContradictionShrinker {
     this.calls = calls;
     this.transitions = transitions;
     this.refusedCall = refusedCall;
-    this.budget = budget;
+    this.budget = budget.limitedTo(BASE_STEPS + STEPS_PER_CALL * calls.size());
     this.writersByValue =
         transitions instanceof RegisterTransitions register
             ? register.writersByValue(calls).toArrays()
@@ -51,8 +62,8 @@ public final class ContradictionShrinker {
   }
 
   /**
-   * Returns the calls that remain after shrinking, including the refused call. If time runs out,
-   * the result is not minimal.
+   * Returns the calls that remain after shrinking, including the refused call. If time or steps run
+   * out, the result is not minimal.
    */
   public static BitSet findCore(
       Calls calls, StateTransitions transitions, int refusedCall, SearchBudget budget) {
@@ -116,6 +127,7 @@ public final class ContradictionShrinker {
 
   /** Removes the calls from the core if it stays contradictory; returns whether the core shrank. */
   private boolean tryWithout(int[] removed) {
+    budget.spend(calls.size() / CALLS_PER_STEP);
     BitSet candidate = (BitSet) core.clone();
     for (int call : removed) {
       if (isRemovable(call)) {
@@ -147,14 +159,16 @@ public final class ContradictionShrinker {
 
   /** Repeatedly removes calls that may have read from a removed call. */
   private void dropOrphanedReads(BitSet candidate, RegisterTransitions register) {
-    for (boolean dropped = true; dropped; ) {
+    for (boolean dropped = true; dropped && candidate.get(refusedCall); ) {
       dropped = false;
+      budget.spend(calls.size() / CALLS_PER_STEP);
       ValueReplacementFinder replacements = new ValueReplacementFinder(register, candidate);
+      EarlierWriters earlier = new EarlierWriters(register, candidate, replacements);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
         int readValue = register.expected(calls.kind()[call]);
         boolean isReader = readValue != READS_NOTHING;
         boolean isMismatch = register.excluded(calls.kind()[call]) != RegisterTransitions.ANY;
-        if ((isReader && !areWritersKept(call, readValue, candidate, replacements, register))
+        if ((isReader && !earlier.areWritersKept(call, readValue))
             || (isMismatch && mayHaveReadRemovedWrite(call, candidate, replacements, register))) {
           candidate.clear(call);
           dropped = true;
@@ -163,28 +177,54 @@ public final class ContradictionShrinker {
     }
   }
 
-  /** Whether all possible writers of the value read are still in the candidate. */
-  private boolean areWritersKept(
-      int reader,
-      int readValue,
-      BitSet candidate,
-      ValueReplacementFinder replacements,
-      RegisterTransitions register) {
-    boolean hasKeptSource = readValue == register.initial();
-    boolean hasAnyWriter = false;
-    for (int writer : writersByValue[readValue]) {
-      boolean beganInTime = calls.mayPrecede(writer, reader);
-      if (writer != reader && beganInTime) {
-        hasAnyWriter = true;
+  /**
+   * Sums up, for each value, the writers that began before a reader, so that a pass over all
+   * readers in order of invocation takes linear time.
+   */
+  private final class EarlierWriters {
+    private final int initial;
+    private final BitSet candidate;
+    private final ValueReplacementFinder replacements;
+    private final int[] count = new int[writersByValue.length];
+    private final BitSet isAnyKept = new BitSet();
+
+    /** The last rank by which the value of a removed writer was replaced. */
+    private final int[] lastReplacedAt = new int[writersByValue.length];
+
+    EarlierWriters(
+        RegisterTransitions register, BitSet candidate, ValueReplacementFinder replacements) {
+      initial = register.initial();
+      this.candidate = candidate;
+      this.replacements = replacements;
+      Arrays.fill(lastReplacedAt, -1);
+    }
+
+    /** Whether all possible writers of the value read are still in the candidate. */
+    boolean areWritersKept(int reader, int value) {
+      int[] writers = writersByValue[value];
+      while (count[value] < writers.length && writers[count[value]] < reader) {
+        int writer = writers[count[value]++];
         if (candidate.get(writer)) {
-          hasKeptSource = true;
-        } else if (replacements.replacedAt(writer) >= calls.invoked()[reader]) {
-          return false; // The reader may have read from this removed writer.
+          isAnyKept.set(value);
+        } else {
+          lastReplacedAt[value] = Math.max(lastReplacedAt[value], replacements.replacedAt(writer));
         }
       }
+      if (lastReplacedAt[value] >= calls.invoked()[reader]) {
+        return false; // The reader may have read from a removed writer.
+      }
+      boolean hasKeptSource = value == initial || isAnyKept.get(value);
+      for (int at = count[value];
+          at < writers.length && calls.mayPrecede(writers[at], reader);
+          at++) {
+        if (!candidate.get(writers[at])) {
+          return false;
+        }
+        hasKeptSource |= writers[at] != reader;
+      }
+      // A value that nobody wrote in time is a true contradiction, so its reader may stay.
+      return hasKeptSource || count[value] == 0;
     }
-    // A value that nobody wrote in time is a true contradiction, so its reader may stay.
-    return hasKeptSource || !hasAnyWriter;
   }
 
   /** Whether a removed call may have written the value that made the cas fail. */

@@ -9,9 +9,9 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Searches for a linearization under a user-defined model. Unlike {@link GoalDirectedSearch}, it
- * has no register values to guide it. A <em>configuration</em> is a model state plus the calls that
- * have taken effect, and identical calls form a <em>kind</em>; see {@link SearchMoves}.
+ * Searches for a linearization of an object that is no register. Unlike {@link GoalDirectedSearch},
+ * it has no register values to guide it. A <em>configuration</em> is a model state plus the calls
+ * that have taken effect, and identical calls form a <em>kind</em>; see {@link SearchMoves}.
  *
  * <p>Crashed calls (unknown outcome) stay available to the end, so plain DFS would try all their
  * subsets at each dead end. This search instead expands the configuration with the best score: its
@@ -132,6 +132,7 @@ final class BestFirstSearch {
       }
     }
     while (!tasks.isEmpty()) {
+      seen.chargeTo(budget);
       if (!budget.trySpendStep()
           || !budget.fitsInMemory(
               seen.bytes() + moves.estimatedBytes() + TASK_BYTES * tasks.size())) {

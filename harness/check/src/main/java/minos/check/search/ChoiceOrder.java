@@ -24,7 +24,7 @@ final class ChoiceOrder {
   private static final int UNREACHABLE = Integer.MAX_VALUE;
 
   private final Calls calls;
-  private final StateTransitions transitions;
+  private final RegisterTransitions register;
   private final SearchMoves moves;
   private final OpenCalls open;
   private final BacktrackStack choicePoints;
@@ -54,16 +54,16 @@ final class ChoiceOrder {
     NEXT_VALUE_READ_FIRST
   }
 
-  ChoiceOrder(SearchMoves moves, BacktrackStack choicePoints, Style style) {
+  ChoiceOrder(
+      SearchMoves moves, RegisterTransitions register, BacktrackStack choicePoints, Style style) {
     this.calls = moves.calls();
-    this.transitions = moves.transitions();
+    this.register = register;
     this.moves = moves;
     open = moves.openCalls();
     this.choicePoints = choicePoints;
     looksAhead = style == Style.NEXT_VALUE_READ_FIRST;
-    distanceToGoal =
-        new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
-    triesCasFirst = !looksAhead && transitions instanceof RegisterTransitions;
+    distanceToGoal = new int[register.valueCount()];
+    triesCasFirst = !looksAhead;
   }
 
   boolean hasPruned() {
@@ -78,7 +78,9 @@ final class ChoiceOrder {
   void addChoices(long[] configuration, int position) {
     int call = calls.callAt(position);
     goalValue =
-        looksAhead ? nextNeededValue(configuration, position) : expected(calls.kind()[call]);
+        looksAhead
+            ? nextNeededValue(configuration, position)
+            : register.expected(calls.kind()[call]);
     areDistancesCurrent = false;
     boolean mayReturn = moves.mayReturn(configuration);
     boolean returnsFirst = shouldTryReturnFirst(configuration);
@@ -105,7 +107,7 @@ final class ChoiceOrder {
     if (triesCasFirst) {
       return !shouldApplyWrite(configuration);
     }
-    return looksAhead && !writesGoal(open.kind(OpenCalls.RETURNING));
+    return !writesGoal(open.kind(OpenCalls.RETURNING));
   }
 
   /**
@@ -118,38 +120,22 @@ final class ChoiceOrder {
     for (int i = 0; i < open.size(); i++) {
       if (moves.isPending(configuration, i)) {
         int kind = open.kind(i);
-        isWrittenValueNeeded |= expected(kind) == written(open.kind(OpenCalls.RETURNING));
-        boolean isOtherWrite = i != OpenCalls.RETURNING && isBlindWrite(kind);
+        isWrittenValueNeeded |=
+            register.expected(kind) == register.writtenValue(open.kind(OpenCalls.RETURNING));
+        boolean isOtherWrite = i != OpenCalls.RETURNING && register.isBlindWrite(kind);
         isCurrentValueRestorable |=
-            isOtherWrite && written(kind) == SearchMoves.state(configuration);
+            isOtherWrite && register.writtenValue(kind) == SearchMoves.state(configuration);
       }
     }
     return isWrittenValueNeeded && isCurrentValueRestorable;
   }
 
-  /** The register value that calls of this kind require; {@code ANY} if they require none. */
-  private int expected(int kind) {
-    return transitions instanceof RegisterTransitions register ? register.expected(kind) : ANY;
-  }
-
-  /** The register value that calls of this kind write; {@code ANY} if they write none. */
-  private int written(int kind) {
-    return transitions instanceof RegisterTransitions register ? register.writtenValue(kind) : ANY;
-  }
-
-  private boolean isBlindWrite(int kind) {
-    return expected(kind) == ANY && written(kind) != ANY;
-  }
-
   /** The next expected value that differs from the current value, within a short lookahead. */
   private int nextNeededValue(long[] configuration, int position) {
-    if (!(transitions instanceof RegisterTransitions)) {
-      return ANY;
-    }
     int end = Math.min(calls.events().length, position + LOOKAHEAD_EVENTS);
     for (int at = position; at < end; at++) {
       int call = calls.callAt(at);
-      int expected = expected(calls.kind()[call]);
+      int expected = register.expected(calls.kind()[call]);
       if (calls.isReturnAt(at)
           && expected != ANY
           && expected != SearchMoves.state(configuration)
@@ -169,7 +155,7 @@ final class ChoiceOrder {
   private void addCasChoices(long[] configuration) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      if (expected(kind) == SearchMoves.state(configuration)
+      if (register.expected(kind) == SearchMoves.state(configuration)
           && !moves.isEagerRead(kind)
           && moves.isNextAmongIdenticalCalls(configuration, i)) {
         choicePoints.addChoice(kind, i);
@@ -187,7 +173,7 @@ final class ChoiceOrder {
       int kind = open.kind(i);
       // Without a goal value, the returning call itself is the most promising choice.
       boolean isPromising = writesGoal(kind) || (i == OpenCalls.RETURNING && goalValue == ANY);
-      boolean wasAddedAsCas = triesCasFirst && expected(kind) != ANY;
+      boolean wasAddedAsCas = triesCasFirst && register.expected(kind) != ANY;
       if (isPromising == addsGoalWriters
           && !wasAddedAsCas
           && !moves.isEagerRead(kind)
@@ -218,31 +204,26 @@ final class ChoiceOrder {
 
   /** Whether the returning call is a refused compare-and-set that needs any other value. */
   private boolean isExcludedByReturningCall(long[] configuration) {
-    return transitions instanceof RegisterTransitions register
-        && register.excluded(open.kind(OpenCalls.RETURNING)) == SearchMoves.state(configuration);
+    return register.excluded(open.kind(OpenCalls.RETURNING)) == SearchMoves.state(configuration);
   }
 
   private boolean isLegal(long[] configuration, int kind) {
-    return transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL;
+    return register.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL;
   }
 
   private boolean writesGoal(int kind) {
-    return goalValue != ANY && written(kind) == goalValue;
+    return goalValue != ANY && register.writtenValue(kind) == goalValue;
   }
 
-  /**
-   * Whether a call of this kind brings a register nearer to the goal; always true for other
-   * objects.
-   */
   private boolean approachesGoal(int state, int kind) {
     if (goalValue == ANY) {
-      return !(transitions instanceof RegisterTransitions);
+      return false;
     }
     if (!areDistancesCurrent) {
       computeDistances(moves.crashedCalls());
       areDistancesCurrent = true;
     }
-    return distanceToGoal[written(kind)] < distanceToGoal[state];
+    return distanceToGoal[register.writtenValue(kind)] < distanceToGoal[state];
   }
 
   private void computeDistances(CrashedCalls crashed) {
@@ -252,8 +233,8 @@ final class ChoiceOrder {
       changed = false;
       for (int i = 0; i < crashed.candidateCount(); i++) {
         int kind = crashed.candidateKind(i);
-        int expected = expected(kind);
-        int distanceAfter = distanceToGoal[written(kind)];
+        int expected = register.expected(kind);
+        int distanceAfter = distanceToGoal[register.writtenValue(kind)];
         if (expected != ANY
             && distanceAfter != UNREACHABLE
             && distanceAfter + 1 < distanceToGoal[expected]) {

@@ -211,11 +211,10 @@ public final class FrontierSearch {
   }
 
   /**
-   * Bounds the state cache: with crashed calls, a custom model visits millions of states and few
-   * recur.
+   * Bounds the state cache: with crashed calls, a search visits millions of states and few recur.
    */
   private void evictOldStates() {
-    if (transitions.isCustomModel() && budget.isCacheTooLarge(transitions.estimatedBytes())) {
+    if (budget.isCacheTooLarge(transitions.estimatedBytes())) {
       BitSet live = new BitSet();
       frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
       transitions.retainOnly(live);
@@ -270,6 +269,8 @@ public final class FrontierSearch {
   }
 
   private boolean trySpendStep() {
+    seen.chargeTo(budget);
+    nextFrontier.chargeTo(budget);
     return remainingConfigurations-- > 0 && budget.trySpendStep();
   }
 

@@ -10,14 +10,12 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
-import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
 import minos.history.Indices;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. A
- * configuration is the model's state plus which open calls have taken effect; see {@link
+ * Searches depth-first for one linearization of a register, trying choices in {@link ChoiceOrder}.
+ * A configuration is the model's state plus which open calls have taken effect; see {@link
  * SearchMoves}. The search skips known dead ends, and any configuration that allows no more moves
  * than one of them.
  *
@@ -43,7 +41,7 @@ final class GoalDirectedSearch {
   private static final int SHUFFLE_ONE_IN = 8;
 
   private final Calls calls;
-  private final StateTransitions transitions;
+  private final RegisterTransitions register;
   private final SearchBudget budget;
   private final SearchMoves moves;
   private final StallLimits stallLimits;
@@ -51,7 +49,7 @@ final class GoalDirectedSearch {
   private final long[] current;
   private final SearchConfigurationSet seen;
   private final BacktrackStack choicePoints;
-  private final @Nullable ValueReachabilityCheck reachability;
+  private final ValueReachabilityCheck reachability;
   private final ChoiceOrder choiceOrder;
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -87,29 +85,26 @@ final class GoalDirectedSearch {
       SearchBudget budget, Style style, SearchMoves moves, long[] start, StallLimits stallLimits) {
     this.stallLimits = stallLimits;
     this.calls = moves.calls();
-    this.transitions = moves.transitions();
+    this.register = (RegisterTransitions) moves.transitions();
     this.budget = budget;
     this.moves = moves;
     openCalls = moves.openCalls();
     current = start;
     seen = moves.newConfigurationSet();
     choicePoints = new BacktrackStack(current.length);
-    reachability =
-        transitions instanceof RegisterTransitions register
-            ? new ValueReachabilityCheck(register)
-            : null;
-    choiceOrder = new ChoiceOrder(moves, choicePoints, style);
+    reachability = new ValueReachabilityCheck();
+    choiceOrder = new ChoiceOrder(moves, register, choicePoints, style);
   }
 
   /** Searches for an order; empty if the search gave up. */
   static Optional<SearchResult> search(
       Calls calls,
-      StateTransitions transitions,
+      RegisterTransitions register,
       SearchBudget budget,
       Style style,
       SearchOptimizations optimizations,
       StallLimits stallLimits) {
-    SearchMoves moves = new SearchMoves(calls, transitions, /* paths= */ null, optimizations);
+    SearchMoves moves = new SearchMoves(calls, register, /* paths= */ null, optimizations);
     return new GoalDirectedSearch(budget, style, moves, moves.initialConfiguration(), stallLimits)
         .run();
   }
@@ -117,7 +112,7 @@ final class GoalDirectedSearch {
   /** Tries each start state until a linearization is found. */
   static Optional<SearchResult> searchFrom(
       Calls calls,
-      StateTransitions transitions,
+      RegisterTransitions register,
       SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
@@ -126,9 +121,9 @@ final class GoalDirectedSearch {
     for (ResumeState start : starts) {
       // A start state may yield several configurations, and each search needs its own moves.
       int variantCount =
-          new SearchResumption(newMoves(calls, transitions)).configurationsOf(start).size();
+          new SearchResumption(newMoves(calls, register)).configurationsOf(start).size();
       for (int variant = 0; variant < variantCount; variant++) {
-        SearchMoves moves = newMoves(calls, transitions);
+        SearchMoves moves = newMoves(calls, register);
         long[] startConfiguration =
             new SearchResumption(moves).configurationsOf(start).get(variant);
         GoalDirectedSearch search =
@@ -150,15 +145,15 @@ final class GoalDirectedSearch {
         : violations.stream().max(byReturn).map(SearchResult.class::cast);
   }
 
-  private static SearchMoves newMoves(Calls calls, StateTransitions transitions) {
-    return new SearchMoves(calls, transitions, /* paths= */ null, SearchOptimizations.ALL);
+  private static SearchMoves newMoves(Calls calls, RegisterTransitions register) {
+    return new SearchMoves(calls, register, /* paths= */ null, SearchOptimizations.ALL);
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
   static Optional<int[]> findOrder(
-      Calls calls, StateTransitions transitions, SearchBudget budget, Style style) {
+      Calls calls, RegisterTransitions register, SearchBudget budget, Style style) {
     SearchMoves moves =
-        new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
+        new SearchMoves(calls, register, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
         new GoalDirectedSearch(
             budget, style, moves, moves.initialConfiguration(), StallLimits.DEFAULT);
@@ -246,7 +241,6 @@ final class GoalDirectedSearch {
    */
   private boolean isRefutedSince(int startPosition) {
     return isWholeHistory
-        && transitions instanceof RegisterTransitions register
         && SingleValueRefutation.refutes(
             calls, register, Math.max(0, startPosition), calls.callAt(furthestReturn), budget);
   }
@@ -313,7 +307,7 @@ final class GoalDirectedSearch {
     if (position == furthestReturn) {
       statesAtFurthest.set(SearchMoves.state(current));
     }
-    if (reachability != null && !reachability.areAllReachable(current, calls.returned()[call])) {
+    if (!reachability.areAllReachable(current, calls.returned()[call])) {
       hasPruned = true;
       return;
     }
@@ -354,7 +348,7 @@ final class GoalDirectedSearch {
       openCalls.removeReturningCall();
       position++;
     } else {
-      int state = transitions.step(SearchMoves.state(current), kind);
+      int state = register.step(SearchMoves.state(current), kind);
       if (move == BacktrackStack.CRASHED) {
         moves.linearizeCrashed(current, kind, state);
       } else {
@@ -373,7 +367,7 @@ final class GoalDirectedSearch {
   private List<String> possibleStates() {
     return statesAtFurthest.stream()
         .limit(FrontierSearch.REPORTED_STATES_MAX)
-        .mapToObj(transitions::describe)
+        .mapToObj(register::describe)
         .toList();
   }
 
@@ -384,8 +378,6 @@ final class GoalDirectedSearch {
    * but before the reader returns.
    */
   private final class ValueReachabilityCheck {
-    private final RegisterTransitions register;
-
     /** The event positions at which writes were invoked, grouped by value. */
     private final int[] writeInvocations;
 
@@ -399,9 +391,7 @@ final class GoalDirectedSearch {
 
     private int round;
 
-    ValueReachabilityCheck(RegisterTransitions register) {
-      this.register = register;
-
+    ValueReachabilityCheck() {
       Indices.Groups writers = register.writersByValue(calls);
       writeInvocations =
           IntStream.of(writers.members()).map(call -> calls.invoked()[call]).toArray();

@@ -2,9 +2,11 @@ package minos.check.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import minos.check.calls.Calls;
+import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 import minos.check.search.ChoiceOrder.Style;
 import minos.check.search.GoalDirectedSearch.StallLimits;
@@ -28,9 +30,10 @@ import minos.check.search.GoalDirectedSearch.StallLimits;
  *   <li>Unneeded crashed calls are skipped; see {@link CrashedCalls}.
  * </ul>
  *
- * <p>The depth-first {@link GoalDirectedSearch} usually finds a linearization quickly. If it gives
- * up, the breadth-first {@link FrontierSearch} explores all configurations. Short histories first
- * get a brief breadth-first attempt. User-defined models start with {@link BestFirstSearch}.
+ * <p>If all calls read or write one value, those values guide the depth-first {@link
+ * GoalDirectedSearch}. All other calls get {@link BestFirstSearch}. Either usually finds a
+ * linearization quickly. If it gives up, the breadth-first {@link FrontierSearch} explores all
+ * configurations. Short histories first get a brief breadth-first attempt.
  */
 public final class LinearizationSearch {
   private static final int SHORT_HISTORY_CALLS = 256;
@@ -50,19 +53,15 @@ public final class LinearizationSearch {
       StateTransitions transitions,
       SearchBudget budget,
       SearchOptimizations optimizations) {
-    List<ResumeState> starts = List.of(ResumeState.quiescent(transitions.initial()));
-    if (transitions.isCustomModel() && optimizations.depthFirst()) {
-      return bestFirst(calls, transitions, budget, optimizations, starts);
-    }
     return tryStrategies(
         calls,
+        transitions,
+        budget,
         optimizations,
-        maxConfigurations ->
-            FrontierSearch.search(
-                calls, transitions, budget, optimizations, starts, maxConfigurations),
-        style ->
+        List.of(ResumeState.quiescent(transitions.initial())),
+        (register, style) ->
             GoalDirectedSearch.search(
-                calls, transitions, budget, style, optimizations, StallLimits.DEFAULT));
+                calls, register, budget, style, optimizations, StallLimits.DEFAULT));
   }
 
   /**
@@ -71,28 +70,40 @@ public final class LinearizationSearch {
    */
   public static SearchResult searchLastSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
-    SearchOptimizations all = SearchOptimizations.ALL;
-    if (transitions.isCustomModel()) {
-      return bestFirst(calls, transitions, budget, all, starts);
-    }
     return tryStrategies(
         calls,
-        all,
-        maxConfigurations ->
-            FrontierSearch.search(calls, transitions, budget, all, starts, maxConfigurations),
-        style -> GoalDirectedSearch.searchFrom(calls, transitions, budget, style, starts));
+        transitions,
+        budget,
+        SearchOptimizations.ALL,
+        starts,
+        (register, style) -> GoalDirectedSearch.searchFrom(calls, register, budget, style, starts));
   }
 
-  /**
-   * Searches best-first, then breadth-first if memory runs out. If both give up, returns the
-   * best-first result, which names the call that probably cannot be linearized.
-   */
-  private static SearchResult bestFirst(
+  private static SearchResult tryStrategies(
       Calls calls,
       StateTransitions transitions,
       SearchBudget budget,
       SearchOptimizations optimizations,
-      List<ResumeState> starts) {
+      List<ResumeState> starts,
+      BiFunction<RegisterTransitions, Style, Optional<SearchResult>> depthFirst) {
+    LongFunction<SearchResult> breadthFirst =
+        limit -> FrontierSearch.search(calls, transitions, budget, optimizations, starts, limit);
+    // Breadth-first search takes more steps, and those of a user's model may be slow.
+    if (optimizations.quickSearch()
+        && calls.size() <= SHORT_HISTORY_CALLS
+        && !transitions.isCustomModel()) {
+      SearchResult result = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
+      if (!(result instanceof SearchResult.OutOfBudget)) {
+        return result;
+      }
+    }
+    if (!optimizations.depthFirst()) {
+      return breadthFirst.apply(Long.MAX_VALUE);
+    }
+    if (transitions instanceof RegisterTransitions register) {
+      return inEachStyle(style -> depthFirst.apply(register, style))
+          .orElseGet(() -> breadthFirst.apply(Long.MAX_VALUE));
+    }
     SearchResult bestFirstResult =
         new BestFirstSearch(
                 new SearchMoves(calls, transitions, /* paths= */ null, optimizations), budget)
@@ -100,39 +111,15 @@ public final class LinearizationSearch {
     if (!(bestFirstResult instanceof SearchResult.OutOfBudget) || budget.timeIsUp()) {
       return bestFirstResult;
     }
-    SearchResult breadthFirstResult =
-        FrontierSearch.search(calls, transitions, budget, optimizations, starts, Long.MAX_VALUE);
-    return breadthFirstResult instanceof SearchResult.OutOfBudget
-        ? bestFirstResult
-        : breadthFirstResult;
+    // If both give up, the best-first result names the call that probably cannot be linearized.
+    SearchResult result = breadthFirst.apply(Long.MAX_VALUE);
+    return result instanceof SearchResult.OutOfBudget ? bestFirstResult : result;
   }
 
-  /**
-   * Tries a brief breadth-first search if the history is short, then each depth-first style, and
-   * finally a full breadth-first search.
-   *
-   * @param breadthFirst runs the search with the given configuration limit
-   */
-  private static SearchResult tryStrategies(
-      Calls calls,
-      SearchOptimizations optimizations,
-      LongFunction<SearchResult> breadthFirst,
-      Function<Style, Optional<SearchResult>> depthFirst) {
-    if (optimizations.quickSearch() && calls.size() <= SHORT_HISTORY_CALLS) {
-      SearchResult result = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
-      if (!(result instanceof SearchResult.OutOfBudget)) {
-        return result;
-      }
-    }
-    if (optimizations.depthFirst()) {
-      for (Style style : Style.values()) {
-        Optional<SearchResult> result = depthFirst.apply(style);
-        if (result.isPresent()) {
-          return result.get();
-        }
-      }
-    }
-    return breadthFirst.apply(Long.MAX_VALUE);
+  private static <T> Optional<T> inEachStyle(Function<Style, Optional<T>> search) {
+    return search
+        .apply(Style.RETURNING_CALL_FIRST)
+        .or(() -> search.apply(Style.NEXT_VALUE_READ_FIRST));
   }
 
   /**
@@ -142,12 +129,9 @@ public final class LinearizationSearch {
   public static Optional<int[]> findOrder(
       Calls calls, StateTransitions transitions, SearchBudget budget) {
     Optional<int[]> result =
-        transitions.isCustomModel()
-            ? BestFirstSearch.findOrder(calls, transitions, budget)
-            : GoalDirectedSearch.findOrder(calls, transitions, budget, Style.RETURNING_CALL_FIRST)
-                .or(() ->
-                    GoalDirectedSearch.findOrder(
-                        calls, transitions, budget, Style.NEXT_VALUE_READ_FIRST));
+        transitions instanceof RegisterTransitions register
+            ? inEachStyle(style -> GoalDirectedSearch.findOrder(calls, register, budget, style))
+            : BestFirstSearch.findOrder(calls, transitions, budget);
     return result.or(() -> FrontierSearch.findOrder(calls, transitions, budget));
   }
 }

@@ -19,6 +19,7 @@ public final class SearchBudget {
 
   private long configurationsMax = Long.MAX_VALUE;
   private long configurations;
+  private long otherSteps;
   private int stepsSinceClockRead;
   private volatile long lastProgressNanos = -1;
   private boolean timeIsUp;
@@ -55,6 +56,11 @@ public final class SearchBudget {
       lastProgressNanos = checkLimits();
     }
     return !timeIsUp;
+  }
+
+  /** Counts other work that takes about as long as so many steps. */
+  public void spend(long steps) {
+    otherSteps += steps;
   }
 
   /** Whether the time limit, or the limit of {@link #limitedTo}, has been reached. */
@@ -99,7 +105,7 @@ public final class SearchBudget {
   /** Returns the time since the start. */
   private long checkLimits() {
     long elapsedNanos = budget.nanoClock().getAsLong() - startNanos;
-    timeIsUp = configurations > configurationsMax || elapsedNanos >= limitNanos;
+    timeIsUp = configurations + otherSteps > configurationsMax || elapsedNanos >= limitNanos;
     return elapsedNanos;
   }
 }

@@ -28,6 +28,8 @@ final class SearchConfigurationSet {
   private static final int SHRINK_ABOVE_CAPACITY = 1024;
   private static final long GOLDEN_RATIO_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
+  private static final int COMPARISONS_PER_STEP = 128;
+
   private final long[] exactMask;
   private final int usedOffset;
   private final int comparedWords;
@@ -39,6 +41,7 @@ final class SearchConfigurationSet {
   private int[] bucketHeads;
   private int entryLimit;
   private int size;
+  private long comparisons;
 
   /**
    * Creates an empty set.
@@ -92,6 +95,12 @@ final class SearchConfigurationSet {
     return (long) Long.BYTES * cells.length + Integer.BYTES * ints;
   }
 
+  /** Charges the comparisons since the last call: one state may have thousands of entries. */
+  void chargeTo(SearchBudget budget) {
+    budget.spend(comparisons / COMPARISONS_PER_STEP);
+    comparisons %= COMPARISONS_PER_STEP;
+  }
+
   /** Removes all configurations, and frees memory if far more was allocated than used. */
   void clear() {
     boolean isMostlyUnused = nextInBucket.length > 8 * entryLimit;
@@ -118,6 +127,7 @@ final class SearchConfigurationSet {
     for (int entry = bucketHeads[hash & (bucketHeads.length - 1)] - 1;
         entry >= 0;
         entry = nextInBucket[entry] - 1) {
+      comparisons++;
       int entryStart = entry * stride;
       if (hashes[entry] == hash
           && cells[entryStart] == configuration[0]

@@ -49,7 +49,7 @@ class StuckSearchTest {
         Optional<SearchResult> found =
             GoalDirectedSearch.search(
                 input.calls(),
-                input.transitions(),
+                (RegisterTransitions) input.transitions(),
                 ample(),
                 style,
                 SearchOptimizations.ALL,
@@ -87,7 +87,7 @@ class StuckSearchTest {
       Optional<SearchResult> found =
           GoalDirectedSearch.search(
               input.calls(),
-              input.transitions(),
+              (RegisterTransitions) input.transitions(),
               ample(),
               Style.RETURNING_CALL_FIRST,
               SearchOptimizations.ALL,

@@ -1,6 +1,7 @@
 package minos.check.anomaly.checker;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,11 +18,16 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.InitialValues;
 import minos.check.anomaly.transaction.TransactionParser;
 import minos.check.anomaly.transaction.Transactions;
+import minos.check.calls.CallsByObject;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
+import minos.check.refute.ValueSourceCheck;
+import minos.check.search.LinearizationSearch;
+import minos.check.search.SearchBudget;
 import minos.history.Columns;
 import minos.history.Operation;
+import minos.model.MultiRegister;
 import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +38,13 @@ import org.jspecify.annotations.Nullable;
  * et al. 2017). Takes about linear time for histories of ordinary databases.
  */
 public final class IsolationChecker implements Checker {
+  private static final int SEARCHED_REGISTERS_MAX = 64;
+  private static final int BASE_SEARCH_STEPS = 500_000;
+  private static final int SEARCH_STEPS_PER_TRANSACTION = 100;
+
+  /** Soon ends the search in a long history that is not strictly serializable. */
+  private static final long SEARCH_BYTES_MAX = 128 << 20;
+
   private final Isolation isolation;
   private final InitialValues initialValues;
 
@@ -78,37 +91,81 @@ public final class IsolationChecker implements Checker {
   @Override
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
-    Columns.ByKey byKey = columns.byKey();
+    MultiRegister registers = new MultiRegister(initialValues.initial(), initialValues.nilReads());
+    CallsByObject databases = new CallsByObject(registers, columns);
+    SearchBudget searchBudget =
+        new SearchBudget(
+            budget.time().toNanos() / 2,
+            budget,
+            Math.min(budget.limits().memoryBytes(), SEARCH_BYTES_MAX));
     List<Verdict> verdicts = new ArrayList<>();
     for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
       Object keyName = columns.keyAt(keyIndex);
-      IntStream operations = byKey.operationsOf(keyIndex);
       String checkerName = keyName == null ? name() : name() + " key " + keyName;
       verdicts.add(
           isTimedOut.getAsBoolean()
               ? Verdict.unknown(checkerName, UniqueValueHistoryChecker.TIMEOUT_REASON)
-              : checkDatabase(checkerName, columns, operations, isTimedOut));
+              : checkDatabase(checkerName, databases, keyIndex, searchBudget, isTimedOut));
     }
     return verdicts.size() == 1 ? verdicts.getFirst() : Verdict.of(name(), verdicts);
   }
 
   private Verdict checkDatabase(
-      String name, Columns columns, IntStream operations, BooleanSupplier isTimedOut) {
+      String name,
+      CallsByObject databases,
+      int key,
+      SearchBudget budget,
+      BooleanSupplier isTimedOut) {
     try {
-      return checkDatabase(
-          name,
-          TransactionParser.parse(columns, operations, initialValues, /* noun= */ "txn"),
-          isTimedOut);
+      Transactions transactions =
+          TransactionParser.parse(
+              databases.columns(), databases.operations(key), initialValues, /* noun= */ "txn");
+      if (!transactions.hasReads()) {
+        return Verdict.unknown(name, "Not checked: no committed transaction reads.");
+      }
+      return hasLinearization(transactions, databases, key, budget)
+          ? Verdict.valid(name)
+          : checkDatabase(name, transactions, isTimedOut);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }
   }
 
+  /**
+   * Whether a short search finds a strictly serializable order for registers whose values repeat.
+   * Dependencies need the writer of each value read, but that search needs only the states, and
+   * those are small if there are few registers.
+   */
+  private boolean hasLinearization(
+      Transactions transactions, CallsByObject databases, int key, SearchBudget budget) {
+    if (!transactions.hasRepeatedValues()
+        || transactions.hasListValues()
+        || transactions.keyCount() > SEARCHED_REGISTERS_MAX
+        || !databases.columns().hasRealTime()) {
+      return false;
+    }
+    Optional<int[]> order;
+    try {
+      CallsByObject.SearchInput input = databases.searchInput(key);
+      if (ValueSourceCheck.find(databases.model(), input.calls()).isPresent()) {
+        return false;
+      }
+      long steps = BASE_SEARCH_STEPS + (long) SEARCH_STEPS_PER_TRANSACTION * transactions.size();
+      order =
+          LinearizationSearch.findOrder(input.calls(), input.transitions(), budget.limitedTo(steps))
+              .map(input.calls()::operationNumbers);
+    } catch (IllegalArgumentException e) {
+      return false; // The model knows fewer forms of transactions than the parser.
+    }
+    int[] operations = databases.operations(key).toArray();
+    return order
+        .map(found -> IntStream.of(found).map(op -> Arrays.binarySearch(operations, op)).toArray())
+        .filter(found -> UniqueValueHistoryChecker.acceptsSerial(transactions, isolation, found))
+        .isPresent();
+  }
+
   private Verdict checkDatabase(
       String name, Transactions transactions, BooleanSupplier isTimedOut) {
-    if (!transactions.hasReads()) {
-      return Verdict.unknown(name, "Not checked: no committed transaction reads.");
-    }
     return switch (IsolationResult.check(transactions, isolation, isTimedOut)) {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Violated violated ->

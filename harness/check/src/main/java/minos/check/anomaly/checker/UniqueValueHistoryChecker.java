@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import minos.check.anomaly.AnomalyType;
@@ -37,6 +38,8 @@ final class UniqueValueHistoryChecker {
   static final String TIMEOUT_REASON = "The check ran out of time; raise --check-budget.";
 
   private static final int CYCLES_MAX = 50;
+  private static final int BASE_STEPS_TO_EXPLAIN = 2_000_000;
+  private static final int PASSES_TO_EXPLAIN = 20;
   private static final String UNCONFIRMED_ORDER_REASON =
       "An order of all transactions was found, but some fail the commit test in it. This is a bug"
           + " in Minos: please report it with the history.";
@@ -74,14 +77,17 @@ final class UniqueValueHistoryChecker {
    * databases.
    */
   private static boolean hasEasySerialOrder(Transactions transactions, Isolation isolation) {
-    Optional<int[]> order = SerialOrderSearch.search(transactions);
-    if (order.isEmpty()) {
-      return false;
-    }
+    return SerialOrderSearch.search(transactions)
+        .filter(order -> acceptsSerial(transactions, isolation, order))
+        .isPresent();
+  }
+
+  /** Whether the transactions pass the commit test if they run one after the other. */
+  static boolean acceptsSerial(Transactions transactions, Isolation isolation, int[] order) {
     BitSet placed = new BitSet(transactions.size());
-    Arrays.stream(order.get()).forEach(placed::set);
+    Arrays.stream(order).forEach(placed::set);
     boolean needsSnapshots = isolation.level().hasSnapshots();
-    int[] events = needsSnapshots ? CommitOrder.withSnapshots(order.get()) : order.get();
+    int[] events = needsSnapshots ? CommitOrder.withSnapshots(order) : order;
     return new CommitOrderCheck(transactions, isolation, placed::get).accepts(events);
   }
 
@@ -106,7 +112,7 @@ final class UniqueValueHistoryChecker {
     if (orderAtStrongerLevel.isPresent() && passesCommitTest(orderAtStrongerLevel.get())) {
       return new IsolationResult.Valid();
     }
-    CommitOrder order = search(isolation);
+    CommitOrder order = search(isolation, isTimedOut);
     if (order.contradiction() != null) {
       return new IsolationResult.Violated(noOrderAnomalies(order.contradiction()));
     }
@@ -218,17 +224,13 @@ final class UniqueValueHistoryChecker {
         : transactions.lastToEnd(List.of(conflict.writer(), conflict.otherWriter()));
   }
 
-  private CommitOrder search(Isolation tested) {
+  private CommitOrder search(Isolation tested, BooleanSupplier givesUp) {
     DependencyFinder.Result levelDependencies =
         tested.order() == isolation.order()
             ? dependencies
             : DependencyFinder.find(transactions, tested);
     return CommitOrder.search(
-        transactions,
-        tested,
-        levelDependencies,
-        /* maxBacktracks= */ Integer.MAX_VALUE,
-        isTimedOut);
+        transactions, tested, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, givesUp);
   }
 
   private boolean passesCommitTest(int[] events) {
@@ -236,14 +238,18 @@ final class UniqueValueHistoryChecker {
         .accepts(events);
   }
 
-  /** Returns an anomaly for each of the weakest isolation levels without a valid commit order. */
+  /**
+   * Returns an anomaly for each of the weakest isolation levels that soon prove to have no commit
+   * order.
+   */
   private List<FoundAnomaly> noOrderAnomalies(OrderSearch.Contradiction contradiction) {
     List<FoundAnomaly> anomalies = new ArrayList<>();
     for (Isolation weaker : Isolation.all()) {
       boolean isSearched =
           weaker.level() == Level.SNAPSHOT_ISOLATION || weaker.level() == Level.SERIALIZABLE;
       if (isSearched && !weaker.equals(isolation) && isolation.isAtLeast(weaker)) {
-        OrderSearch.Contradiction weakerContradiction = search(weaker).contradiction();
+        OrderSearch.Contradiction weakerContradiction =
+            search(weaker, brieflyOnly()).contradiction();
         if (weakerContradiction != null) {
           addUnlessSubsumed(anomalies, weaker, weakerContradiction);
         }
@@ -251,6 +257,17 @@ final class UniqueValueHistoryChecker {
     }
     addUnlessSubsumed(anomalies, isolation, contradiction);
     return anomalies;
+  }
+
+  /**
+   * Ends a search that only refines a known verdict after about a second. Counts the keys that it
+   * examines, since the explanation should not depend on the speed of the machine.
+   */
+  private BooleanSupplier brieflyOnly() {
+    long stepCount = Math.max(1, transactions.steps().size());
+    long examinedSteps = BASE_STEPS_TO_EXPLAIN + PASSES_TO_EXPLAIN * stepCount;
+    AtomicLong remainingKeys = new AtomicLong(examinedSteps * transactions.keyCount() / stepCount);
+    return () -> remainingKeys.decrementAndGet() < 0 || isTimedOut.getAsBoolean();
   }
 
   private void addUnlessSubsumed(

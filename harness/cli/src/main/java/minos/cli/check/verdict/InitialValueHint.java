@@ -1,5 +1,6 @@
 package minos.cli.check.verdict;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static final int MICRO_OP_LENGTH = 3;
 
   private static final int LISTED_REGISTERS_MAX = 10;
+
+  private static final Duration TRIAL_TIME = Duration.ofSeconds(5);
+  private static final Duration TRIAL_TIME_PER_OPERATION = Duration.ofNanos(20_000);
 
   /** The anomaly of reading a value that no transaction wrote. */
   private static final String GARBAGE_READ_RULE = "garbage-read";
@@ -180,7 +184,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     String hint =
         "If the initial value was %s, add --initial %s"
             .formatted(OperationFormatter.value(value), isShellSafe ? text : "'" + text + "'");
-    Verdict trial = new TimedCheck(limits).check(columns, trialChecker.get()).verdict();
+    Verdict trial = new TimedCheck(trialLimits()).check(columns, trialChecker.get()).verdict();
     return switch (trial.validity()) {
       case VALID ->
           Optional.of(
@@ -198,6 +202,12 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
                           /* makesValid= */ false))
               : Optional.empty();
     };
+  }
+
+  /** The verdict is known and waits for the hint, so a trial gets only a few seconds. */
+  private Limits trialLimits() {
+    Duration time = TRIAL_TIME.plus(TRIAL_TIME_PER_OPERATION.multipliedBy(columns.size()));
+    return time.compareTo(limits.time()) < 0 ? new Limits(time, limits.memoryBytes()) : limits;
   }
 
   /**
