@@ -205,13 +205,18 @@ public final class Columns {
 
   /** Returns the operation as it was recorded. */
   public Operation operation(int operation) {
-    Op invocation = op(operation, invoked(operation), Op.Type.INVOKE, argument(operation));
-    if (completed(operation) == NEVER) {
-      return new Operation(invocation, Optional.empty());
-    }
-    Op.Type type = completionType(outcome(operation));
     return new Operation(
-        invocation, Optional.of(op(operation, completed(operation), type, result(operation))));
+        invocation(operation),
+        completed(operation) == NEVER ? Optional.empty() : Optional.of(completion(operation)));
+  }
+
+  private Op invocation(int operation) {
+    return op(operation, invoked(operation), Op.Type.INVOKE, argument(operation));
+  }
+
+  private Op completion(int operation) {
+    return op(
+        operation, completed(operation), completionType(outcome(operation)), result(operation));
   }
 
   private static Op.Type completionType(byte outcome) {
@@ -233,11 +238,9 @@ public final class Columns {
         }
         consumer.take(op);
       }
-      Operation recorded = operation(Events.operationOf(events[event]));
+      int operation = Events.operationOf(events[event]);
       consumer.take(
-          Events.isInvocation(events[event])
-              ? recorded.invocation()
-              : recorded.completion().orElseThrow());
+          Events.isInvocation(events[event]) ? invocation(operation) : completion(operation));
     }
     for (Op op : builder.nemesisOps.subList(nextNemesisOp, builder.nemesisOps.size())) {
       consumer.take(op);

@@ -1,5 +1,6 @@
 package minos.history;
 
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,14 @@ public record Op(
      * The outcome is unknown: the operation may have happened, may happen later, or may never
      * happen.
      */
-    INFO
+    INFO;
+
+    private final String label = name().toLowerCase(Locale.ROOT);
+
+    /** The name in files, such as {@code invoke}. */
+    public String label() {
+      return label;
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package minos.history.convert;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeSet;
 import minos.history.Columns;
 import minos.history.Op;
@@ -18,6 +19,9 @@ final class CsvWriter implements OpWriter {
 
   private final List<String> extraColumns;
 
+  private final JsonLines json = new JsonLines();
+  private final StringBuilder row = new StringBuilder();
+
   CsvWriter(Columns columns) {
     TreeSet<String> names = new TreeSet<>();
     columns.<RuntimeException>forEachOp(op -> names.addAll(op.extra().keySet()));
@@ -28,7 +32,7 @@ final class CsvWriter implements OpWriter {
   public String header() {
     List<String> names = new ArrayList<>(CsvSyntax.COLUMNS);
     names.addAll(extraColumns);
-    return row(names.stream().map(CsvWriter::nameCell).toList());
+    return String.join(",", names.stream().map(CsvWriter::nameCell).toList()) + "\n";
   }
 
   @Override
@@ -51,29 +55,24 @@ final class CsvWriter implements OpWriter {
       throw new NotRepresentableException(
           op, "CSV cannot represent the quotes around the operation " + op.f());
     }
-    List<String> cells = new ArrayList<>();
-    cells.add(String.valueOf(op.index()));
-    cells.add(String.valueOf(op.time()));
-    cells.add(op.isByNemesis() ? "nemesis" : String.valueOf(op.process()));
-    cells.add(op.type().name().toLowerCase(Locale.ROOT));
-    cells.add(nameCell(op.f()));
-    cells.add(cell(op.key()));
-    cells.add(cell(op.value()));
-    extraColumns.forEach(name -> cells.add(cell(op.extra().get(name))));
-    return row(cells);
+    row.setLength(0);
+    row.append(op.index()).append(',').append(op.time()).append(',');
+    row.append(op.isByNemesis() ? "nemesis" : String.valueOf(op.process())).append(',');
+    row.append(op.type().label()).append(',').append(nameCell(op.f())).append(',');
+    row.append(cell(op.key())).append(',').append(cell(op.value()));
+    for (String name : extraColumns) {
+      row.append(',').append(cell(op.extra().get(name)));
+    }
+    return row.append('\n').toString();
   }
 
-  private static String row(List<String> cells) {
-    return String.join(",", cells) + "\n";
-  }
-
-  private static String cell(@Nullable Object value) {
-    if (value == null) {
-      return "";
+  private String cell(@Nullable Object value) {
+    if (value == null || value instanceof Long) {
+      return Objects.toString(value, "");
     }
     boolean isPlainString =
         value instanceof String text && !CsvSyntax.isAmbiguous(text) && !CsvSyntax.isFormula(text);
-    return quoteIfNeeded(isPlainString ? String.valueOf(value) : JsonLines.toJson(value));
+    return quoteIfNeeded(isPlainString ? String.valueOf(value) : json.format(value));
   }
 
   private static String nameCell(String name) {
@@ -81,7 +80,8 @@ final class CsvWriter implements OpWriter {
   }
 
   private static String quoteIfNeeded(String text) {
-    boolean needsQuotes = text.chars().anyMatch(c -> ",\"\n\r".indexOf(c) >= 0);
+    boolean needsQuotes =
+        text.contains(",") || text.contains("\"") || text.contains("\n") || text.contains("\r");
     return needsQuotes ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
   }
 }

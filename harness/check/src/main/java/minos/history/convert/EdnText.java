@@ -4,21 +4,23 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values as EDN. */
 public final class EdnText {
-  /** A keyword without its colon, such as {@code start-partition} or {@code valid?}. */
-  private static final Pattern KEYWORD =
-      Pattern.compile("[A-Za-z*!_?$%&=<>][A-Za-z0-9*!_?$%&=<>.+-]*");
-
   private EdnText() {}
 
-  /** Whether a name is valid as a keyword. */
+  /** Whether a name is valid as a keyword, such as {@code start-partition} or {@code valid?}. */
   static boolean isValidKeyword(String name) {
-    return KEYWORD.matcher(name).matches();
+    for (int at = 0; at < name.length(); at++) {
+      char c = name.charAt(at);
+      boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+      if (!isLetter && (at == 0 ? "*!_?$%&=<>" : "*!_?$%&=<>.+-0123456789").indexOf(c) < 0) {
+        return false;
+      }
+    }
+    return !name.isEmpty();
   }
 
   /** Formats a name as a keyword if possible, otherwise as a string. */

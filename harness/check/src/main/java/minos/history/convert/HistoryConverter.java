@@ -57,7 +57,7 @@ public final class HistoryConverter {
 
   private static OpWriter writer(Columns columns, HistoryFormat format, ConversionLosses losses) {
     return switch (format) {
-      case JSON_LINES -> op -> JsonLines.line(op) + "\n";
+      case JSON_LINES -> new JsonLines()::lineWithNewline;
       case EDN -> new EdnWriter(EdnKeyStyle.of(columns), EdnNameStyle.STRINGS, losses);
       case JEPSEN_LOG -> new JepsenLogWriter(EdnKeyStyle.of(columns), losses);
       case KV -> new PorcupineKvWriter(columns, losses);

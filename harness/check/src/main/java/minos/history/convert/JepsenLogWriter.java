@@ -1,7 +1,6 @@
 package minos.history.convert;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import minos.history.Op;
 import minos.history.format.LogErrorColumn;
@@ -29,11 +28,7 @@ record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements
         .filter(name -> mismatch.isEmpty() || !name.equals(Op.MISMATCH))
         .forEach(name -> losses.add("omits field " + name));
     return "INFO  jepsen.util - %s\t:%s\t:%s\t%s\n"
-        .formatted(
-            EdnText.process(op),
-            op.type().name().toLowerCase(Locale.ROOT),
-            op.f(),
-            EdnText.value(value) + mismatch);
+        .formatted(EdnText.process(op), op.type().label(), op.f(), EdnText.value(value) + mismatch);
   }
 
   private static boolean containsMap(@Nullable Object value) {

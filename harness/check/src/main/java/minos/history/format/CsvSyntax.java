@@ -42,7 +42,7 @@ public final class CsvSyntax {
    * parsed as a JSON string; all others are taken literally.
    */
   public static boolean isQuotedFormula(String name) {
-    return QUOTED_FORMULA.matcher(name).matches();
+    return name.startsWith("\"") && QUOTED_FORMULA.matcher(name).matches();
   }
 
   /** Whether a cell is true or false, as spreadsheets write them. */

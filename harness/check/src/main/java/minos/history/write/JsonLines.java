@@ -27,8 +27,13 @@ public final class JsonLines {
   private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(256);
   private final JsonGenerator json;
 
-  JsonLines() throws IOException {
-    json = JSON.createGenerator(buffer);
+  /** Creates a printer, which is faster for many ops than the static methods. */
+  public JsonLines() {
+    try {
+      json = JSON.createGenerator(buffer);
+    } catch (IOException e) {
+      throw new IllegalStateException("writing to memory failed", e);
+    }
   }
 
   public static void write(Iterable<Op> ops, OutputStream out) throws IOException {
@@ -40,26 +45,33 @@ public final class JsonLines {
 
   /** Formats a value as JSON. */
   public static String toJson(@Nullable Object value) {
-    return printToString(printer -> printer.write(value));
+    return new JsonLines().format(value);
   }
 
   /** Formats an op as a line, without the newline. */
   public static String line(Op op) {
-    // print() leaves the line in the printer's buffer, so its output can be discarded.
-    return printToString(printer -> printer.print(op, OutputStream.nullOutputStream()))
-        .stripTrailing();
+    return new JsonLines().lineWithNewline(op).stripTrailing();
+  }
+
+  /** Like {@link #toJson}, with this printer. */
+  public String format(@Nullable Object value) {
+    return printToString(() -> write(value));
+  }
+
+  public String lineWithNewline(Op op) {
+    return printToString(() -> writeLine(op));
   }
 
   private interface PrintAction {
-    void printWith(JsonLines printer) throws IOException;
+    void print() throws IOException;
   }
 
-  private static String printToString(PrintAction action) {
+  private String printToString(PrintAction action) {
     try {
-      JsonLines printer = new JsonLines();
-      action.printWith(printer);
-      printer.json.flush();
-      return printer.buffer.toString(StandardCharsets.UTF_8);
+      buffer.reset();
+      action.print();
+      json.flush();
+      return buffer.toString(StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
     }
@@ -68,6 +80,12 @@ public final class JsonLines {
   /** Writes the line and its newline in a single call, to avoid partial lines. */
   void print(Op op, OutputStream out) throws IOException {
     buffer.reset();
+    writeLine(op);
+    json.flush();
+    buffer.writeTo(out);
+  }
+
+  private void writeLine(Op op) throws IOException {
     json.writeStartObject();
     json.writeNumberField("index", op.index());
     json.writeNumberField("time", op.time());
@@ -76,7 +94,7 @@ public final class JsonLines {
     } else {
       json.writeNumberField("process", op.process());
     }
-    json.writeStringField("type", typeName(op.type()));
+    json.writeStringField("type", op.type().label());
     json.writeStringField("f", op.f());
     // A null key is written only if readers would otherwise mistake the value for [key, value].
     if (op.key() != null || IndependentTuples.looksLikeTuple(op)) {
@@ -91,17 +109,6 @@ public final class JsonLines {
     }
     json.writeEndObject();
     json.writeRaw('\n');
-    json.flush();
-    buffer.writeTo(out);
-  }
-
-  private static String typeName(Op.Type type) {
-    return switch (type) {
-      case INVOKE -> "invoke";
-      case OK -> "ok";
-      case FAIL -> "fail";
-      case INFO -> "info";
-    };
   }
 
   private void write(@Nullable Object value) throws IOException {

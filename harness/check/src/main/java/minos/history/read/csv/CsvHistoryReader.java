@@ -30,6 +30,7 @@ import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.event.MissingEventKind;
 import minos.history.read.json.JsonOpParser;
 import minos.history.read.operation.OperationRecordParser;
+import minos.history.read.text.FastScanner.Outcome;
 import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import minos.history.read.text.TextInput;
@@ -51,6 +52,7 @@ public final class CsvHistoryReader {
   private final HistoryAssembler assembler = new HistoryAssembler();
 
   private final InvalidInputHandler problems;
+  private final TextInput input;
   private final CsvRowReader rows;
   private final EventFieldsParser eventParser;
   private final OperationRecordParser recordParser;
@@ -73,7 +75,8 @@ public final class CsvHistoryReader {
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
     this.problems = problems;
     this.fieldNames = fields;
-    this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
+    this.input = new TextInput(in, problems.file());
+    this.rows = new CsvRowReader(input, separator);
     this.eventParser = new EventFieldsParser(fields, assembler.numbering());
     this.recordParser = new OperationRecordParser(fields);
   }
@@ -86,9 +89,7 @@ public final class CsvHistoryReader {
       reader.rows.skipLine();
     }
     reader.readHeader(fieldNames);
-    for (boolean more = true; more; ) {
-      more = reader.readRow();
-    }
+    reader.readRows(header.separator());
     if (reader.hasOperationPerRow) {
       return reader.recordParser.finish(problems);
     }
@@ -114,6 +115,25 @@ public final class CsvHistoryReader {
       }
     }
     hasOperationPerRow = fields.hasCallTimes(columnNames);
+  }
+
+  private void readRows(char separator) throws IOException, MalformedHistoryException {
+    FastCsvParser fastParser = new FastCsvParser(assembler, columnNames, separator);
+    boolean hasStandardColumns =
+        fieldNames.customNames().isEmpty()
+            && !hasOperationPerRow
+            && columnNames.containsAll(List.of("process", "type", "f", "value"));
+    for (boolean more = true; more; ) {
+      long line = input.line();
+      // The event parser needs a row to learn which fields the file has.
+      switch (hasStandardColumns && hasParsedRow
+          ? fastParser.parse(input)
+          : Outcome.NEEDS_SLOW_PARSER) {
+        case ADDED -> {}
+        case REJECTED -> problems.reportRejectedEvent(line, /* column= */ 1, assembler);
+        case NEEDS_SLOW_PARSER -> more = readRow();
+      }
+    }
   }
 
   /** Reads one row; returns false if the input has ended. */

@@ -43,6 +43,48 @@ class CsvHistoryReaderTest {
     assertEquals(WRITE, read(text));
   }
 
+  /** A blank after each separator means nothing, but leaves every row to the slow parser. */
+  @Test
+  void means_the_same_to_the_fast_and_the_slow_parser() throws Exception {
+    List<String> cells =
+        List.of(
+            "",
+            "0",
+            "-3",
+            "-0",
+            "1.5",
+            "1e3",
+            "12x",
+            "9999999999999999999",
+            "nil",
+            "nile",
+            "null",
+            "true",
+            "false",
+            "k-1",
+            "a b",
+            "-",
+            "\"[1,-2]\"",
+            "\"[null,7,8]\"",
+            "\"[]\"",
+            "\"[1,2.5]\"",
+            "\"[4]\"",
+            "\"5\"");
+    StringBuilder text = new StringBuilder("time;process;type;f;key;value;error\n");
+    int process = 0;
+    for (String key : List.of("", "7", "x")) {
+      for (String cell : cells) {
+        String end = process % 2 == 0 ? "\n" : "\r\n";
+        String type = List.of("ok", "fail", "info").get(process % 3);
+        text.append("%d;%d;invoke;put-2;%s;%s;".formatted(10 * process, process, key, cell) + end);
+        text.append("%d;%d;%s;put-2;%s;%s;".formatted(10 * process + 1, process, type, key, cell));
+        text.append((process++ % 5 == 0 ? "slow" : "") + end);
+      }
+    }
+
+    assertEquals(read(text.toString().replace(";", "; ")), read(text.toString()));
+  }
+
   @Test
   void holds_every_kind_of_value() throws Exception {
     List<String> cells =

@@ -1,0 +1,112 @@
+package minos.history.read.csv;
+
+import java.io.IOException;
+import java.util.List;
+import minos.history.Op;
+import minos.history.Values;
+import minos.history.format.CsvSyntax;
+import minos.history.read.event.EventNumbering;
+import minos.history.read.event.HistoryAssembler;
+import minos.history.read.text.FastScanner;
+import minos.history.read.text.FastScanner.Outcome;
+import minos.history.read.text.TextInput;
+
+/**
+ * The fast path for common rows: integers, lists of them and plain words in the standard columns,
+ * and nothing in the others. Leaves all other rows to {@link CsvHistoryReader}.
+ */
+final class FastCsvParser {
+  private static final List<String> LITERALS = List.of("nil", "null", "true", "false");
+
+  private final HistoryAssembler assembler;
+  private final FastScanner scanner;
+  private final char separator;
+
+  /** The bit of each column's field; 0 for a column that is not a standard one. */
+  private final int[] fields;
+
+  FastCsvParser(HistoryAssembler assembler, List<String> columnNames, char separator) {
+    this.assembler = assembler;
+    this.separator = separator;
+    scanner = new FastScanner(assembler.values());
+    // The bits of the scanner are in the order of the standard columns.
+    fields =
+        columnNames.stream()
+            .mapToInt(CsvSyntax.COLUMNS::indexOf)
+            .map(at -> at < 0 ? 0 : 1 << at)
+            .toArray();
+  }
+
+  /** Reads the next row with its newline, unless it needs the slow parser. */
+  Outcome parse(TextInput in) throws IOException {
+    in.exposeBufferTo(scanner);
+    long index = assembler.numbering().nextIndex();
+    long time = EventNumbering.NO_TIME;
+    long process = 0;
+    Op.Type type = Op.Type.INVOKE;
+    int f = Values.NIL;
+    int key = Values.NIL;
+    int value = Values.NIL;
+    for (int column = 0; column < fields.length && scanner.canParseFast; column++) {
+      if (column > 0) {
+        scanner.expect(separator);
+      }
+      switch (fields[column]) {
+        case FastScanner.INDEX -> index = scanner.readUnsigned();
+        case FastScanner.TIME -> time = scanner.readUnsigned();
+        case FastScanner.PROCESS -> process = scanner.readUnsigned();
+        case FastScanner.TYPE -> type = scanner.readType();
+        case FastScanner.F -> f = readWord();
+        case FastScanner.KEY -> key = readCell();
+        case FastScanner.VALUE -> value = readCell();
+        default -> {}
+      }
+    }
+    scanner.tryConsume("\r");
+    scanner.expect('\n');
+    if (!scanner.canParseFast || process > Integer.MAX_VALUE) {
+      return Outcome.NEEDS_SLOW_PARSER;
+    }
+    in.advanceTo(scanner.position);
+    long clampedTime = assembler.numbering().clampTime(time);
+    return assembler.add(index, clampedTime, (int) process, type, f, key, value, Values.NIL);
+  }
+
+  private int readCell() {
+    if (scanner.nextIs(separator) || scanner.nextIs('\n') || scanner.nextIs('\r')) {
+      return Values.NIL;
+    }
+    if (!scanner.tryConsume("\"[")) {
+      return isLetterNext() ? readWord() : scanner.readNumber();
+    }
+    int start = scanner.beginList();
+    do {
+      scanner.addElement(scanner.tryConsume("null") ? Values.NIL : scanner.readNumber());
+    } while (scanner.canParseFast && scanner.tryConsume(","));
+    scanner.canParseFast &= scanner.tryConsume("]\"");
+    return scanner.endList(start);
+  }
+
+  /** Reads small letters, and digits and hyphens after the first one. */
+  private int readWord() {
+    int start = scanner.position;
+    scanner.canParseFast &= isLetterNext();
+    for (int at = 0; at < LITERALS.size(); at++) {
+      scanner.canParseFast &= !scanner.tryConsume(LITERALS.get(at));
+    }
+    while (isLetterNext() || isNextIn('0', '9') || scanner.nextIs('-')) {
+      scanner.position++;
+    }
+    return scanner.internString(start, scanner.position - start);
+  }
+
+  private boolean isLetterNext() {
+    return isNextIn('a', 'z');
+  }
+
+  private boolean isNextIn(char first, char last) {
+    return scanner.position < scanner.end
+        && scanner.bytes[scanner.position] >= first
+        && scanner.bytes[scanner.position] <= last;
+  }
+}
