@@ -56,7 +56,7 @@ class ArchitectureTest {
 
   @ArchTest
   void the_ports_of_a_cluster_know_neither_containers_nor_simulation(JavaClasses code) {
-    only("cluster").mayImport("history", "time").check(code);
+    only("cluster").mayImport("history", "text", "time").check(code);
   }
 
   @ArchTest

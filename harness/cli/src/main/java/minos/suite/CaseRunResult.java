@@ -13,12 +13,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
+import minos.text.Labelled;
 import minos.untested.NotTested;
 
 /**
@@ -58,16 +58,22 @@ public record CaseRunResult(
       @JsonProperty("wallMillis") Duration wallTime,
       @JsonProperty("checkMillis") Duration checkTime) {}
 
-  /** The possible endings of a run. */
-  public enum Ending {
-    VALID,
-    INVALID,
-    UNKNOWN,
+  /** The possible endings of a run or a suite, with their exit codes. */
+  public enum Ending implements Labelled {
+    VALID(0),
+    INVALID(1),
+    UNKNOWN(2),
     /** No verdict: no Docker engine, out of memory, or a bug in Minos. */
-    ERROR;
+    ERROR(255);
 
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
+    private final int exitCode;
+
+    Ending(int exitCode) {
+      this.exitCode = exitCode;
+    }
+
+    public int exitCode() {
+      return exitCode;
     }
   }
 

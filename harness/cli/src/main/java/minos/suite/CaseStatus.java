@@ -1,9 +1,10 @@
 package minos.suite;
 
 import java.util.Locale;
+import minos.text.Labelled;
 
 /** The final status of a suite's case. */
-public enum CaseStatus {
+public enum CaseStatus implements Labelled {
   PASSED,
   /** The system violated its model; such a case is never retried. */
   VIOLATION,
@@ -18,11 +19,6 @@ public enum CaseStatus {
   UNAVAILABLE,
   /** The budget ended, or an earlier violation stopped the suite. */
   NOT_RUN;
-
-  /** The name in files and reports: {@code not-run}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
 
   /** The label to follow a count, pluralized if needed: {@code not run}, {@code violations}. */
   String labelForCount(long count) {

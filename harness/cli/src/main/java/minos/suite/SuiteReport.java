@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.suite.CaseRunResult.Ending;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;
 import minos.untested.NotTested;
@@ -61,38 +62,16 @@ public record SuiteReport(
     }
   }
 
-  /** The possible verdicts on a suite with their exit codes, the highest priority first. */
-  public enum SuiteVerdict {
-    INVALID(1),
-    ERROR(255),
-    UNKNOWN(2),
-    VALID(0);
-
-    private final int exitCode;
-
-    SuiteVerdict(int exitCode) {
-      this.exitCode = exitCode;
-    }
-
-    public int exitCode() {
-      return exitCode;
-    }
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /**
    * The verdict on the suite: a violation outranks everything else, and an incomplete suite is
    * unknown.
    */
-  public SuiteVerdict verdict() {
+  public Ending verdict() {
     if (count(CaseStatus.VIOLATION) > 0) {
-      return SuiteVerdict.INVALID;
+      return Ending.INVALID;
     }
     if (count(CaseStatus.ERROR) > 0) {
-      return SuiteVerdict.ERROR;
+      return Ending.ERROR;
     }
     boolean ranNonReplayCase =
         cases.stream()
@@ -102,7 +81,7 @@ public record SuiteReport(
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !problems.isEmpty()
             || !ranNonReplayCase;
-    return isUnknown ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
+    return isUnknown ? Ending.UNKNOWN : Ending.VALID;
   }
 
   /**

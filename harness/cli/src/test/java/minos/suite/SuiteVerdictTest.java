@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.suite.CaseRunResult.Ending;
-import minos.suite.SuiteReport.SuiteVerdict;
 import minos.suite.finding.FindingSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -30,7 +29,7 @@ class SuiteVerdictTest {
   void is_valid_if_all_of_them_finished() {
     SuiteReport merged = merge(shard(2, PASSED), shard(1, PASSED));
 
-    assertEquals(SuiteVerdict.VALID, merged.verdict());
+    assertEquals(Ending.VALID, merged.verdict());
     assertEquals(2, merged.cases().size());
   }
 
@@ -70,7 +69,7 @@ class SuiteVerdictTest {
     SuiteReport slow = shard(2, NOT_RUN);
 
     assertEquals(
-        SuiteVerdict.VALID,
+        Ending.VALID,
         merge(shard(1, PASSED), with(slow.notRunProblems().getFirst(), slow)).verdict());
     assertUnknown(
         "Only 1 of 3 cases ran, but 50 % must. Raise --budget, or lower 'must-run' in g.yaml.",
@@ -91,7 +90,7 @@ class SuiteVerdictTest {
     required = new RequiredCases(0.5, List.of());
     SuiteReport merged = merge(shard(1, PASSED, passedReplay()), shard(2, NOT_RUN, NOT_RUN));
 
-    assertEquals(SuiteVerdict.UNKNOWN, merged.verdict());
+    assertEquals(Ending.UNKNOWN, merged.verdict());
     assertEquals(List.of(passedReplay().testCase()), merged.replays());
   }
 
@@ -115,7 +114,7 @@ class SuiteVerdictTest {
 
   private static void assertUnknown(String problem, SuiteReport report) {
     assertEquals(List.of(problem), report.problems());
-    assertEquals(SuiteVerdict.UNKNOWN, report.verdict());
+    assertEquals(Ending.UNKNOWN, report.verdict());
   }
 
   private static CaseReport withStatus(CaseStatus status) {

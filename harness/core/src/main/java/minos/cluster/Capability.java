@@ -1,12 +1,12 @@
 package minos.cluster;
 
-import java.util.Locale;
+import minos.text.Labelled;
 
 /**
  * A capability that some fault types require; {@link SystemUnderTest#lacks} lists a system's
  * missing capabilities.
  */
-public enum Capability {
+public enum Capability implements Labelled {
   /** Packets between nodes are dropped silently. */
   PARTITION,
   /** Packets between nodes are answered by a connection reset. */
@@ -92,10 +92,5 @@ public enum Capability {
     // OS_LEVEL includes LOG_FILES, SNAPSHOT_FILES, LEARNERS and TRANSFER, although they depend on
     // the store. They matter only together with DISK_ROT or MEMBER_ROLES, which OS_LEVEL omits.
     return !Capabilities.OS_LEVEL.contains(this);
-  }
-
-  /** The name of the capability in lists. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,12 +1,12 @@
 package minos.cluster;
 
-import java.util.Locale;
+import minos.text.Labelled;
 
 /**
  * A point in the protocol where a test build of a node can be made to crash. In the names, "force"
  * means fsync, and "ballot" means term and vote.
  */
-public enum CrashPoint {
+public enum CrashPoint implements Labelled {
   /** Log entries are appended, but not yet fsynced. */
   BEFORE_LOG_FORCE,
   /** Log entries are fsynced, but not yet acknowledged. */
@@ -20,10 +20,5 @@ public enum CrashPoint {
   /** A snapshot is written, but not yet renamed into place. */
   BEFORE_SNAPSHOT_NAMED,
   /** A snapshot is renamed into place, but the rename is not yet fsynced. */
-  AFTER_SNAPSHOT_NAMED;
-
-  /** The name of the crash point for users and nodes: {@code before-log-force}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
+  AFTER_SNAPSHOT_NAMED
 }

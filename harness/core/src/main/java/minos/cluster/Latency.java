@@ -1,11 +1,10 @@
 package minos.cluster;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import minos.text.Labelled;
 import minos.time.Durations;
 
 /**
@@ -41,17 +40,13 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   }
 
   /** The distribution of the latency. */
-  public enum Spread {
+  public enum Spread implements Labelled {
     /** Every message takes the mean latency. */
     CONSTANT,
     /** The latency is uniform between zero and twice the mean. */
     UNIFORM,
     /** The latency is exponential: mostly less than the mean, sometimes many times as long. */
-    EXPONENTIAL;
-
-    private String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    EXPONENTIAL
   }
 
   /**
@@ -63,8 +58,7 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   public static Latency parse(String text) {
     int colon = text.indexOf(':');
     String name = colon < 0 ? Spread.CONSTANT.label() : text.substring(0, colon);
-    Optional<Spread> spread =
-        Arrays.stream(Spread.values()).filter(each -> each.label().equals(name)).findFirst();
+    Optional<Spread> spread = Labelled.find(Spread.values(), name);
     if (spread.isEmpty()) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a latency; use 100ms, uniform:100ms or exponential:100ms");

@@ -1,7 +1,7 @@
 package minos.cluster;
 
 import java.util.List;
-import java.util.Locale;
+import minos.text.Labelled;
 
 /**
  * The nodes of a store that run the same program, such as its coordinators.
@@ -15,17 +15,13 @@ import java.util.Locale;
 public record NodeRole(
     String name, List<String> nodes, Use use, boolean servesClients, boolean hasLeader) {
   /** What a run does with the nodes. */
-  public enum Use {
+  public enum Use implements Labelled {
     /** The nodes are started, and are targets of faults. */
     SERVER,
     /** The nodes are started, but are never targets of faults. */
     HELPER,
     /** The nodes are started only when a fault makes them join. */
-    SPARE;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    SPARE
   }
 
   public boolean isFaultTarget() {

@@ -1,11 +1,10 @@
 package minos.cluster;
 
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import minos.text.Labelled;
 
 /** Which disk states a simulated power loss of a plain process may leave. */
-public enum PowerLossRule {
+public enum PowerLossRule implements Labelled {
   /** The states that ext4 or XFS can leave. */
   LINUX,
   /** Also some states that only POSIX allows, such as a synced file without its directory entry. */
@@ -14,10 +13,6 @@ public enum PowerLossRule {
   /** The name of the setting, as in {@code --set power-loss=posix}. */
   public static final String SETTING = "power-loss";
 
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
   /**
    * The rule selected in a run's settings.
    *
@@ -25,9 +20,7 @@ public enum PowerLossRule {
    */
   public static PowerLossRule fromSettings(Map<String, String> settings) {
     String label = settings.getOrDefault(SETTING, LINUX.label());
-    return Stream.of(values())
-        .filter(rule -> rule.label().equals(label))
-        .findFirst()
+    return Labelled.find(values(), label)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "%s=%s: must be linux or posix".formatted(SETTING, label)));

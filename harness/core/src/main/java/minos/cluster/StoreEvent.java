@@ -1,7 +1,7 @@
 package minos.cluster;
 
-import java.util.Locale;
 import java.util.Set;
+import minos.text.Labelled;
 
 /**
  * An event in the store that can trigger a fault.
@@ -10,7 +10,7 @@ import java.util.Set;
  */
 public record StoreEvent(Kind kind, String node) {
   /** The kinds of events. */
-  public enum Kind {
+  public enum Kind implements Labelled {
     /** A node has become leader. */
     LEADER,
     /** A node has logged a line about a vote. */
@@ -45,10 +45,5 @@ public record StoreEvent(Kind kind, String node) {
     /** Events that occur only once a store has enough data. */
     public static final Set<Kind> MAINTENANCE =
         Set.of(SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION);
-
-    /** The name in faults.json. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
   }
 }

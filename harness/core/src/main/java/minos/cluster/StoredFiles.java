@@ -1,19 +1,14 @@
 package minos.cluster;
 
 import java.util.List;
-import java.util.Locale;
+import minos.text.Labelled;
 
 /** The files of a node that is down, which faults can corrupt. */
 public interface StoredFiles {
   /** The purpose of a file. */
-  enum Kind {
+  enum Kind implements Labelled {
     LOG,
-    SNAPSHOT;
-
-    /** The user-facing name. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    SNAPSHOT
   }
 
   /** A file's length without trailing zeros, since stores preallocate their logs. */

@@ -1,9 +1,9 @@
 package minos.cluster;
 
-import java.util.Locale;
+import minos.text.Labelled;
 
 /** Ways to disturb packets between nodes without dropping all of them. */
-public enum Trouble {
+public enum Trouble implements Labelled {
   LOSS(Capability.PACKETS_LOSS, "permille", 100, 500, "loses some packets"),
   DELAY(Capability.PACKETS_DELAY, "ms", 20, 200, "delays packets, +-20 %"),
   DUPLICATE(
@@ -69,10 +69,5 @@ public enum Trouble {
 
   public String summary() {
     return summary;
-  }
-
-  /** The user-facing name. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

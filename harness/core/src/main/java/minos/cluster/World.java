@@ -1,13 +1,13 @@
 package minos.cluster;
 
-import java.util.Locale;
 import java.util.Set;
+import minos.text.Labelled;
 
 /**
  * Where nodes run. When Minos chooses a world, it prefers the earlier constants. Callers should
  * query a world's properties instead of comparing constants.
  */
-public enum World {
+public enum World implements Labelled {
   /** Nodes run as processes in containers, in real time. */
   DOCKER("a Docker engine answers", Property.IMAGES, Property.OUTLIVES_MINOS, Property.JOURNAL),
   /** Nodes are simulated in one thread, in virtual time, with all randomness from one seed. */
@@ -39,11 +39,6 @@ public enum World {
   World(String summary, Property... properties) {
     this.summary = summary;
     this.properties = Set.of(properties);
-  }
-
-  /** The user-facing name. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
   }
 
   /** A short reason, shown when this world is chosen by default. */

@@ -20,7 +20,6 @@ import static minos.fault.target.TargetChooser.RequiredState.UP;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +35,7 @@ import minos.fault.target.RolePair;
 import minos.fault.target.TargetChooser.RequiredState;
 import minos.fault.target.TargetNodes;
 import minos.generate.Generator.Invocation;
+import minos.text.Labelled;
 
 /** A fault to inject into a cluster; its target nodes are usually not chosen yet. */
 public sealed interface Fault {
@@ -146,7 +146,7 @@ public sealed interface Fault {
   }
 
   /** A group of faults that one operation heals together. */
-  enum Family {
+  enum Family implements Labelled {
     // Arguments: the operation that injects ("" for the label of the type), the one that heals,
     // the RequiredState of a target node, the DenseUse (how --fault-schedule dense uses the
     // family), and the FamilyTraits.
@@ -222,11 +222,6 @@ public sealed interface Fault {
 
     public boolean has(FamilyTrait trait) {
       return traits.contains(trait);
-    }
-
-    /** The family's name, as users write it. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
     }
 
     /** The name of the operation in the history that heals these faults. */

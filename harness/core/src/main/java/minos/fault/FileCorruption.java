@@ -1,10 +1,10 @@
 package minos.fault;
 
-import java.util.Locale;
 import minos.cluster.StoredFiles;
+import minos.text.Labelled;
 
 /** Ways to corrupt a file on disk. */
-public enum FileCorruption {
+public enum FileCorruption implements Labelled {
   FLIP_LOG(StoredFiles.Kind.LOG),
   FLIP_SNAPSHOT(StoredFiles.Kind.SNAPSHOT),
   TRUNCATE_LOG(StoredFiles.Kind.LOG),
@@ -29,10 +29,5 @@ public enum FileCorruption {
   /** Whether the file is rolled back to a recent copy. */
   public boolean reverts() {
     return this == REVERT_LOG || this == REVERT_SNAPSHOT;
-  }
-
-  /** The user-facing name: {@code flip-log}. */
-  String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

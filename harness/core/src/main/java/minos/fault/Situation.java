@@ -1,12 +1,12 @@
 package minos.fault;
 
-import java.util.Locale;
+import minos.text.Labelled;
 
 /**
  * A cluster state reached only by several faults in the right order. Runs count how often they
  * reach each, and choose faults that lead to the rarest.
  */
-public enum Situation {
+public enum Situation implements Labelled {
   /** DIFF is ZooKeeper's word for catching up from the log. */
   LED_AFTER_DIFF("a leader that had caught up from the log"),
   LED_AFTER_SNAPSHOT("a leader that had caught up by a snapshot"),
@@ -24,11 +24,6 @@ public enum Situation {
 
   public String description() {
     return description;
-  }
-
-  /** The name in stored files: {@code led-after-diff}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Whether reaching it needs a fault at a system call. */

@@ -2,11 +2,13 @@ package minos.run;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -17,6 +19,7 @@ import minos.cluster.StoreChoices;
 import minos.cluster.World;
 import minos.fault.schedule.SchedulePattern;
 import minos.text.ClosestMatch;
+import minos.text.Labelled;
 import minos.time.Durations;
 
 /**
@@ -61,7 +64,8 @@ public record OptionType<T>(
   static final OptionType<Latency> LATENCY = single(Latency::parse, Latency::label);
   static final OptionType<World> WORLD = single(OptionType::parseWorld, World::label);
   static final OptionType<SchedulePattern> SCHEDULE =
-      single(OptionType::parseSchedule, SchedulePattern::label);
+      single(
+          text -> parseLabel("schedule", SchedulePattern.values(), text), SchedulePattern::label);
 
   /** For {@link StoreChoices#nodeCounts}: {@code 5}, or {@code coordinator=3,storage=5}. */
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
@@ -115,24 +119,16 @@ public record OptionType<T>(
   }
 
   private static World parseWorld(String text) {
-    List<String> knownLabels = Stream.of(World.values()).map(World::label).toList();
-    return Stream.of(World.values())
-        .filter(world -> world.label().equals(text.toLowerCase(Locale.ROOT)))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "'%s' is not one of %s".formatted(text, String.join(", ", knownLabels))));
+    String known = String.join(", ", Labelled.labels(World.values()));
+    return Labelled.find(World.values(), text.toLowerCase(Locale.ROOT))
+        .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not one of " + known));
   }
 
-  private static SchedulePattern parseSchedule(String text) {
-    List<String> knownLabels =
-        Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
-    return Stream.of(SchedulePattern.values())
-        .filter(pattern -> pattern.label().equals(text))
-        .findFirst()
+  private static <T extends Labelled> T parseLabel(String noun, T[] constants, String text) {
+    return Labelled.find(constants, text)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                ClosestMatch.unknownMessage("schedule", text, knownLabels)));
+                ClosestMatch.unknownMessage(noun, text, Labelled.labels(constants))));
   }
 
   private static Map<String, Integer> parseNodeCounts(String text) {
@@ -172,18 +168,13 @@ public record OptionType<T>(
   }
 
   private static PartSeeds parsePartSeeds(String text) {
-    Map<String, PartSeeds.Part> parts = new TreeMap<>();
-    Stream.of(PartSeeds.Part.values()).forEach(part -> parts.put(part.label(), part));
-    PartSeeds seeds = PartSeeds.NONE;
-    for (Map.Entry<String, String> each : parsePairs(text).entrySet()) {
-      PartSeeds.Part part = parts.get(each.getKey());
-      if (part == null) {
-        throw new IllegalArgumentException(
-            ClosestMatch.unknownMessage("part", each.getKey(), parts.keySet()));
-      }
-      seeds = seeds.with(part, SEED.parser().apply(each.getValue()));
-    }
-    return seeds;
+    PartSeeds.Part[] parts = PartSeeds.Part.values();
+    Arrays.sort(parts, Comparator.comparing(Labelled::label)); // for the error message
+    Map<PartSeeds.Part, Long> seeds = new HashMap<>();
+    parsePairs(text)
+        .forEach(
+            (part, seed) -> seeds.put(parseLabel("part", parts, part), SEED.parser().apply(seed)));
+    return new PartSeeds(seeds);
   }
 
   private static <K, V> Map<K, V> union(Map<K, V> first, Map<K, V> last) {

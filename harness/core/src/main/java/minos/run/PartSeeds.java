@@ -2,9 +2,9 @@ package minos.run;
 
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import minos.text.Labelled;
 
 /**
  * Separate seeds for faults, operations and network, so that one can vary while the others stay
@@ -16,18 +16,13 @@ public record PartSeeds(Map<Part, Long> values) {
   public static final PartSeeds NONE = new PartSeeds(Map.of());
 
   /** A part of a run that depends on the random seed. */
-  public enum Part {
+  public enum Part implements Labelled {
     /** Times and targets of the faults. */
     FAULTS,
     /** Operations of the clients, and when they begin. */
     OPERATIONS,
     /** Network, disks and servers of a simulated cluster. */
-    NETWORK;
-
-    /** The name in options. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    NETWORK
   }
 
   public PartSeeds {

@@ -1,9 +1,9 @@
 package minos.suite.finding;
 
-import java.util.Locale;
+import minos.text.Labelled;
 
 /** The status of a finding after a suite run. Reports list findings in this order. */
-public enum FindingStatus {
+public enum FindingStatus implements Labelled {
   NEW,
   RETURNED,
   GONE,
@@ -12,9 +12,5 @@ public enum FindingStatus {
   /** Whether the bug is new or has returned since the previous night. */
   public boolean isNewOrReturned() {
     return this == NEW || this == RETURNED;
-  }
-
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
   }
 }

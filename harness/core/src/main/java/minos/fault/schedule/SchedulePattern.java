@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,12 +23,13 @@ import minos.fault.NamedFaults;
 import minos.fault.schedule.FaultSchedule.Step;
 import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
+import minos.text.Labelled;
 
 /**
  * The schedules that {@code --fault-schedule} offers. A <em>kind</em> is a name in {@code
  * --faults}, and a <em>family</em> holds the fault types that are healed together.
  */
-public enum SchedulePattern {
+public enum SchedulePattern implements Labelled {
   TURNS("one fault at a time, with pauses between"),
   ROTATION(
       "rounds of several faults at once, with pauses between; the first rounds cover all faults"),
@@ -70,11 +70,6 @@ public enum SchedulePattern {
   /** A description for lists and help. */
   public String summary() {
     return summary;
-  }
-
-  /** The pattern's name, as users write it. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** The faults that the pattern chooses itself; empty if the user selects them. */
