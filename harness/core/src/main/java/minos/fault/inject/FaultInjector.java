@@ -16,6 +16,7 @@ import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
+import minos.fault.inject.ProcessFaultInjector.GracefulStopInjector;
 import minos.fault.target.PartitionShape;
 import minos.fault.target.RolePair;
 import minos.fault.target.TargetChooser;
@@ -29,8 +30,7 @@ import minos.generate.Seed;
 final class FaultInjector {
   private final Cluster cluster;
   private final Roles rolesAtStart;
-  private final PartitionInjector partitions;
-  private final PacketFaultInjector packets;
+  private final NetworkFaultInjector network;
   private final ProcessFaultInjector kills;
   private final ProcessFaultInjector pauses;
   private final ProcessFaultInjector permanentKills;
@@ -54,8 +54,7 @@ final class FaultInjector {
     rolesAtStart = cluster.roles();
     DataLossLimit lossLimit = new DataLossLimit(cluster::roles);
     MembershipChangeRequester requester = new MembershipChangeRequester(cluster);
-    partitions = new PartitionInjector(cluster);
-    packets = new PacketFaultInjector(cluster);
+    network = new NetworkFaultInjector(cluster);
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
     gracefulStops = new GracefulStopInjector(kills);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
@@ -98,9 +97,9 @@ final class FaultInjector {
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
     return switch (fault) {
       case Fault.Partition(FaultType type, PartitionShape shape) ->
-          partitions.applyGrudge(chooser.choose(shape, seed).in(type.dropMode()), active);
+          network.partition(type, chooser.choose(shape, seed), active);
       case Fault.BetweenRoles(FaultType type, RolePair pair) ->
-          partitions.applyGrudge(pair.grudge(cluster.roles()).in(type.dropMode()), active);
+          network.partition(type, pair.grudge(cluster.roles()), active);
       case Fault.InRole confined -> inject(confined.inner(), chooser, active, seed);
       case Fault.OnNodes(FaultType type, TargetNodes targets) ->
           inject(type, targets, chooser, active, seed);
@@ -153,8 +152,7 @@ final class FaultInjector {
 
   private TargetedFaultInjector injector(FaultType type) {
     return switch (type.family()) {
-      case PARTITION -> partitions;
-      case PACKETS -> packets;
+      case PARTITION, PACKETS -> network;
       case KILL -> killInjector(type);
       case PAUSE -> pauses;
       case CLOCK -> clocks;
@@ -185,8 +183,7 @@ final class FaultInjector {
     Set<String> stillFaulty = active.nodes(family);
     Set<String> wiped = active.wipedNodes();
     return switch (family) {
-      case PARTITION -> partitions.heal(active);
-      case PACKETS -> packets.heal(active);
+      case PARTITION, PACKETS -> network.heal(family, active);
       case KILL -> {
         Predicate<String> mustNotRestart =
             hasNewerFault

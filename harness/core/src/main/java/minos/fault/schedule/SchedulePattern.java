@@ -121,54 +121,45 @@ public enum SchedulePattern implements Labelled {
     }
     List<String> mainRoleNodes = roles.mainRole().nodes();
     List<String> allNodes = roles.nodes(NodeRole::isFaultTarget);
+    TimedRounds.Factory timed = new TimedRounds.Factory(pace, seed);
     return switch (this) {
       case TURNS -> TurnRounds.schedule(kinds, pace, seed);
       case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);
-      case ROTATION -> {
-        List<List<NamedFaults>> families = groupByFamily(kinds);
-        List<List<NamedFaults>> kindsByRound = distributeOverRounds(families);
-        yield TimedRounds.schedule(
-            (round, roundSeed) ->
-                round < kindsByRound.size()
-                    ? combinedRound(kindsByRound.get(round), pace, roundSeed)
-                    : randomRound(round, families, pace, roundSeed),
-            pace,
-            seed);
-      }
       case DENSE -> DenseRounds.schedule(kinds, roles, interval, seed);
-      case BURSTS ->
-          TimedRounds.schedule((round, roundSeed) -> burst(kinds, pace, roundSeed), pace, seed);
+      case ROTATION -> timed.of((round, roundSeed) -> rotationRound(round, kinds, pace, roundSeed));
+      case BURSTS -> timed.of((round, roundSeed) -> burst(kinds, pace, roundSeed));
       case STAGGERED ->
-          TimedRounds.schedule(
+          timed.of(
               (round, roundSeed) -> staggeredRound(round, kinds, pace, roundSeed),
-              pace,
-              seed,
               /* roundsNeeded= */ kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
             KnownSequences.of(kinds, mainRoleNodes.size(), pace, seed.child("sequences"));
-        yield TimedRounds.schedule(
+        yield timed.of(
             (round, roundSeed) -> known.drawRound(round, mainRoleNodes, roundSeed),
-            pace,
-            seed,
             known.roundsNeeded());
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
-          TimedRounds.schedule(
-              (round, roundSeed) -> overlappingRound(kinds, pace, roundSeed), pace, seed);
-      case ROLLING_RESTART ->
-          TimedRounds.schedule((round, roundSeed) -> restartRound(allNodes, pace), pace, seed);
+          timed.of((round, roundSeed) -> overlappingRound(kinds, pace, roundSeed));
+      case ROLLING_RESTART -> timed.of((round, roundSeed) -> restartRound(allNodes, pace));
       case STAGGERED_KILLS ->
-          TimedRounds.schedule(
-              (round, roundSeed) -> StaggeredKills.round(round, mainRoleNodes, pace, roundSeed),
-              pace,
-              seed);
+          timed.of(
+              (round, roundSeed) -> StaggeredKills.round(round, mainRoleNodes, pace, roundSeed));
       case CRASH_LOOP ->
-          TimedRounds.schedule(
-              (round, roundSeed) -> restartRound(repeatOneNode(allNodes, roundSeed), pace),
-              pace,
-              seed);
+          timed.of((round, roundSeed) -> restartRound(repeatOneNode(allNodes, roundSeed), pace));
     };
+  }
+
+  /** The first rounds share all kinds evenly, with at most one kind of each family per round. */
+  private static Round rotationRound(int round, List<NamedFaults> kinds, Pace pace, Seed seed) {
+    List<List<NamedFaults>> families = groupByFamily(kinds);
+    int firstRounds = families.stream().mapToInt(List::size).max().orElse(0);
+    if (round >= firstRounds) {
+      return randomRound(round, families, pace, seed);
+    }
+    List<NamedFaults> all = families.stream().flatMap(List::stream).toList();
+    IntStream positions = IntStream.iterate(round, i -> i < all.size(), i -> i + firstRounds);
+    return combinedRound(positions.mapToObj(all::get).toList(), pace, seed);
   }
 
   private static List<List<NamedFaults>> groupByFamily(List<NamedFaults> kinds) {
@@ -176,22 +167,6 @@ public enum SchedulePattern implements Labelled {
         kinds.stream()
             .collect(Collectors.groupingBy(NamedFaults::family, TreeMap::new, Collectors.toList()))
             .values());
-  }
-
-  /**
-   * Distributes the kinds evenly over the rounds, with at most one kind of each family per round.
-   */
-  private static List<List<NamedFaults>> distributeOverRounds(List<List<NamedFaults>> families) {
-    int rounds = families.stream().mapToInt(List::size).max().orElse(0);
-    List<List<NamedFaults>> kindsByRound = new ArrayList<>();
-    IntStream.range(0, rounds).forEach(round -> kindsByRound.add(new ArrayList<>()));
-    int index = 0;
-    for (List<NamedFaults> family : families) {
-      for (NamedFaults kind : family) {
-        kindsByRound.get(index++ % rounds).add(kind);
-      }
-    }
-    return kindsByRound;
   }
 
   /**

@@ -38,14 +38,17 @@ record TimedRounds(
     }
   }
 
-  static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed) {
-    return schedule(source, pace, seed, /* roundsNeeded= */ 0);
-  }
+  /** Creates schedules that begin with round 0. */
+  record Factory(Pace pace, Seed seed) {
+    FaultSchedule of(RoundSource source) {
+      return of(source, /* roundsNeeded= */ 0);
+    }
 
-  static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed, int roundsNeeded) {
-    return RoundSchedule.of(
-        new TimedRounds(
-            source, pace, seed, roundsNeeded, /* nextRound= */ 0, pace.firstStartNanos()));
+    FaultSchedule of(RoundSource source, int roundsNeeded) {
+      return RoundSchedule.of(
+          new TimedRounds(
+              source, pace, seed, roundsNeeded, /* nextRound= */ 0, pace.firstStartNanos()));
+    }
   }
 
   @Override

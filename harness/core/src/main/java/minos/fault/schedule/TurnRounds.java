@@ -36,14 +36,14 @@ record TurnRounds(
     List<NamedFaults> cycle = seed.child("first round").shuffle(kinds);
     return kinds.isEmpty()
         ? FaultSchedule.NONE
-        : RoundSchedule.of(
-            new TurnRounds(
-                kinds,
-                pace,
-                seed,
-                cycle,
-                /* isFirstCycle= */ true,
-                OptionalLong.of(pace.firstStartNanos())));
+        : schedule(kinds, pace, seed, cycle, pace.firstStartNanos());
+  }
+
+  private static FaultSchedule schedule(
+      List<NamedFaults> kinds, Pace pace, Seed seed, List<NamedFaults> cycle, long startNanos) {
+    return RoundSchedule.of(
+        new TurnRounds(
+            kinds, pace, seed, cycle, /* isFirstCycle= */ true, OptionalLong.of(startNanos)));
   }
 
   /**
@@ -55,14 +55,7 @@ record TurnRounds(
         Comparator.comparing(kind -> !kind.faults().getFirst().type().losesPowerImmediately());
     List<NamedFaults> cycle =
         seed.child("first round").shuffle(kinds).stream().sorted(powerLossFirst).toList();
-    return RoundSchedule.of(
-        new TurnRounds(
-            kinds,
-            pace,
-            seed,
-            cycle,
-            /* isFirstCycle= */ true,
-            OptionalLong.of(Math.min(pace.firstStartNanos(), EARLY_START_NANOS))));
+    return schedule(kinds, pace, seed, cycle, Math.min(pace.firstStartNanos(), EARLY_START_NANOS));
   }
 
   @Override

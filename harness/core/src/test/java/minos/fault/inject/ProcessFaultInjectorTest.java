@@ -77,7 +77,15 @@ class ProcessFaultInjectorTest {
     @Override
     public Optional<DiskUse> diskUse() {
       return Optional.of(
-          new DiskUse("data", 1, OptionalLong.of(0), 0, List.of(), List.of(), spared));
+          new DiskUse(
+              "data",
+              1,
+              OptionalLong.of(0),
+              0,
+              List.of(),
+              List.of(),
+              spared,
+              /* isOnlyPosix= */ false));
     }
   }
 
