@@ -34,72 +34,6 @@ public record Deployment(
     Map<String, String> variables,
     List<String> hosts) {
 
-  /** Creates a deployment without user-provided machines. */
-  public Deployment(
-      String system,
-      World world,
-      int nodes,
-      List<String> flaws,
-      String image,
-      List<String> program,
-      Optional<Latency> latency,
-      boolean swarm,
-      int firstNode,
-      Roles roles,
-      Map<String, String> variables) {
-    this(
-        system,
-        world,
-        nodes,
-        flaws,
-        image,
-        program,
-        latency,
-        swarm,
-        firstNode,
-        roles,
-        variables,
-        /* hosts= */ List.of());
-  }
-
-  /** Creates a deployment without roles and variables. */
-  public Deployment(
-      String system,
-      World world,
-      int nodes,
-      List<String> flaws,
-      String image,
-      List<String> program,
-      Optional<Latency> latency,
-      boolean swarm,
-      int firstNode) {
-    this(
-        system,
-        world,
-        nodes,
-        flaws,
-        image,
-        program,
-        latency,
-        swarm,
-        firstNode,
-        Roles.NONE,
-        /* variables= */ Map.of());
-  }
-
-  /** Creates a deployment whose nodes are named {@code n1, n2, ...}. */
-  public Deployment(
-      String system,
-      World world,
-      int nodes,
-      List<String> flaws,
-      String image,
-      List<String> program,
-      Optional<Latency> latency,
-      boolean swarm) {
-    this(system, world, nodes, flaws, image, program, latency, swarm, /* firstNode= */ 1);
-  }
-
   /** Creates a deployment with the default network and no user-provided program. */
   public Deployment(String system, World world, int nodes, List<String> flaws, String image) {
     this(
@@ -110,7 +44,11 @@ public record Deployment(
         image,
         /* program= */ List.of(),
         /* latency= */ Optional.empty(),
-        /* swarm= */ false);
+        /* swarm= */ false,
+        /* firstNode= */ 1,
+        Roles.NONE,
+        /* variables= */ Map.of(),
+        /* hosts= */ List.of());
   }
 
   public Deployment in(World newWorld) {

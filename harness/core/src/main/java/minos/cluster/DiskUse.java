@@ -39,17 +39,6 @@ public record DiskUse(
   private static final String UNDONE_PREFIX =
       "; changes of names in an unsynced folder were undone: ";
 
-  public DiskUse(
-      String folders,
-      long written,
-      OptionalLong lost,
-      long torn,
-      List<String> unsynced,
-      List<String> undone,
-      Optional<String> blindness) {
-    this(folders, written, lost, torn, unsynced, undone, blindness, /* isOnlyPosix= */ false);
-  }
-
   public DiskUse(String folders, long written, OptionalLong lost, long torn) {
     this(
         folders,
@@ -58,7 +47,8 @@ public record DiskUse(
         torn,
         /* unsynced= */ List.of(),
         /* undone= */ List.of(),
-        /* blindness= */ Optional.empty());
+        /* blindness= */ Optional.empty(),
+        /* isOnlyPosix= */ false);
   }
 
   /** Whether a power loss put data at risk: the server wrote some, and none had to be spared. */

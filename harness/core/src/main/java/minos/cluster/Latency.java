@@ -20,10 +20,6 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
     mishaps = List.copyOf(mishaps);
   }
 
-  public Latency(Duration mean, Spread spread) {
-    this(mean, spread, List.of());
-  }
-
   /**
    * Creates a latency that is constant except for the given messages.
    *
@@ -63,7 +59,8 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a latency; use 100ms, uniform:100ms or exponential:100ms");
     }
-    return new Latency(Durations.parse(text.substring(colon + 1)), spread.get());
+    return new Latency(
+        Durations.parse(text.substring(colon + 1)), spread.get(), /* mishaps= */ List.of());
   }
 
   /** The latency in the form that users write, without lost or late messages. */

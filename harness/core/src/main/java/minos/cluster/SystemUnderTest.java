@@ -168,44 +168,23 @@ public interface SystemUnderTest
       StartProgress progress,
       Map<String, String> settings) {
 
-    /** Creates a setup without settings of the workload. */
-    public Setup(
-        String run,
-        Deployment deployment,
-        long seed,
-        String workload,
-        Set<Capability> needs,
-        boolean watched,
-        boolean keep,
-        Optional<Path> logs,
-        StartProgress progress) {
-      this(run, deployment, seed, workload, needs, watched, keep, logs, progress, Map.of());
-    }
-
-    /** Creates a setup without a progress listener. */
-    public Setup(
-        String run,
-        Deployment deployment,
-        long seed,
-        String workload,
-        Set<Capability> needs,
-        boolean watched,
-        boolean keep,
-        Optional<Path> logs) {
-      this(run, deployment, seed, workload, needs, watched, keep, logs, StartProgress.NONE);
-    }
-
     /** Creates a setup for any workload, without faults that need preparation. */
     public Setup(String run, Deployment deployment, long seed) {
+      this(run, deployment, seed, /* workload= */ "");
+    }
+
+    public Setup(String run, Deployment deployment, long seed, String workload) {
       this(
           run,
           deployment,
           seed,
-          /* workload= */ "",
+          workload,
           /* needs= */ Set.of(),
           /* watched= */ false,
           /* keep= */ false,
-          /* logs= */ Optional.empty());
+          /* logs= */ Optional.empty(),
+          StartProgress.NONE,
+          /* settings= */ Map.of());
     }
 
     /** The node names; never empty. */

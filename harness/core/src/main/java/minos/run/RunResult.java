@@ -30,16 +30,6 @@ public record RunResult(
     Recovery recovery,
     boolean stopped,
     List<Finding> innerFindings) {
-  public RunResult(
-      Operations operations,
-      FaultPlan faultPlan,
-      List<FaultRecord> faults,
-      Servers servers,
-      List<Span> phases,
-      Recovery recovery,
-      boolean stopped) {
-    this(operations, faultPlan, faults, servers, phases, recovery, stopped, List.of());
-  }
 
   /**
    * Statistics of the client operations.

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import minos.check.Counts;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.run.trust.AvailabilityCheck;
+import minos.run.trust.RunTrustCheck;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -68,18 +68,18 @@ class WorkloadSettingsTest {
   void make_a_run_invalid_in_which_too_few_operations_succeed() {
     Counts operations = new Counts(2000, 1997, 1, 2);
 
-    Verdict verdict = AvailabilityCheck.check(operations, 1);
+    Verdict verdict = RunTrustCheck.checkAvailability(operations, 1);
 
     assertEquals(Validity.INVALID, verdict.validity());
     assertEquals(
         List.of("Only 1,997 of 2,000 operations succeeded (99.85 %), but the test requires all."),
         verdict.reasons());
-    assertEquals(Validity.VALID, AvailabilityCheck.check(operations, 0.998).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.checkAvailability(operations, 0.998).validity());
   }
 
   @Test
   void name_the_required_share_as_users_write_it() {
-    Verdict verdict = AvailabilityCheck.check(new Counts(100, 1, 99, 0), 0.07);
+    Verdict verdict = RunTrustCheck.checkAvailability(new Counts(100, 1, 99, 0), 0.07);
 
     assertEquals(
         List.of("Only 1 of 100 operations succeeded (1.00 %), but the test requires 7.00 %."),

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -211,14 +210,7 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
             .running(List.of(store.source().file()))
             .on(hosts);
     return new Setup(
-        "try-" + ProcessHandle.current().pid(),
-        deployment,
-        /* seed= */ 1,
-        workload.orElse(""),
-        /* needs= */ Set.of(),
-        /* watched= */ false,
-        /* keep= */ false,
-        /* logs= */ Optional.empty());
+        "try-" + ProcessHandle.current().pid(), deployment, /* seed= */ 1, workload.orElse(""));
   }
 
   private boolean tryAll(World world, int nodes, List<String> hosts, Listener listener)

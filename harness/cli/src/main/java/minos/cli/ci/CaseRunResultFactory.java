@@ -102,7 +102,8 @@ public final class CaseRunResultFactory {
             new Symptom(
                 store, Finding.Kind.UNAVAILABILITY, signature, /* needsFaultsToIdentify= */ false),
             report.reasons().getFirst(),
-            faultGroups(finished.faults(), /* untilNanos= */ Long.MAX_VALUE));
+            faultGroups(finished.faults(), /* untilNanos= */ Long.MAX_VALUE),
+            /* symptomClass= */ Optional.empty());
     return new CaseRunResult.Failure(
         anomaly,
         /* circumstances= */ "",

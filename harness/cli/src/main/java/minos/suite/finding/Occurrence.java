@@ -36,7 +36,11 @@ public record Occurrence(
     @JsonProperty("formerSignature") Optional<Signature> symptomClass) {
 
   /** Creates an occurrence that has not been shrunk. */
-  public Occurrence(Symptom symptom, String explanation, List<String> faultGroups) {
+  public Occurrence(
+      Symptom symptom,
+      String explanation,
+      List<String> faultGroups,
+      Optional<Signature> symptomClass) {
     this(
         symptom,
         explanation,
@@ -44,7 +48,7 @@ public record Occurrence(
         /* isMinimal= */ false,
         /* alternativeFaultGroups= */ List.of(),
         /* scenario= */ Optional.empty(),
-        /* symptomClass= */ Optional.empty());
+        symptomClass);
   }
 
   public static Occurrence of(
@@ -53,9 +57,6 @@ public record Occurrence(
         Symptom.of(finding, store, workload),
         finding.summary() + finding.applicableCause().map(it -> "\n" + it.sentence()).orElse(""),
         faultGroups,
-        /* isMinimal= */ false,
-        /* alternativeFaultGroups= */ List.of(),
-        /* scenario= */ Optional.empty(),
         Optional.of(finding.symptomClass(workload))
             .filter(any -> finding.kind() == Finding.Kind.CONTRADICTION));
   }

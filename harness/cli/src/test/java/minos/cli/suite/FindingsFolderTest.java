@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -130,7 +131,14 @@ class FindingsFolderTest {
 
   @Test
   void has_no_path_of_this_machine() throws Exception {
-    night(1, failed(new Occurrence(CRASH, "no /users/7 in " + path + "/log", List.of())));
+    night(
+        1,
+        failed(
+            new Occurrence(
+                CRASH,
+                "no /users/7 in " + path + "/log",
+                List.of(),
+                /* symptomClass= */ Optional.empty())));
 
     assertEquals(
         "no /users/7 in log",

@@ -18,7 +18,15 @@ import org.junit.jupiter.api.Test;
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class StoryTest {
   private static final DiskUse LOSS =
-      new DiskUse("{data}", 9, OptionalLong.of(4), 0, List.of("wal"), List.of(), Optional.empty());
+      new DiskUse(
+          "{data}",
+          9,
+          OptionalLong.of(4),
+          0,
+          List.of("wal"),
+          List.of(),
+          Optional.empty(),
+          /* isOnlyPosix= */ false);
   private static final long SECOND = 1_000_000_000;
 
   /** Its contradiction lasts from 12 s to 14.2 s. */

@@ -33,7 +33,11 @@ public final class SampleNights {
   private SampleNights() {}
 
   public static Occurrence seen(Symptom symptom, String... faults) {
-    return new Occurrence(symptom, "It had a " + symptom.describe(), List.of(faults));
+    return new Occurrence(
+        symptom,
+        "It had a " + symptom.describe(),
+        List.of(faults),
+        /* symptomClass= */ Optional.empty());
   }
 
   /** Its scenario has failed in 10 of 10 runs. */

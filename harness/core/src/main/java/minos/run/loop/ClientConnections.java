@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import minos.cluster.Client;
+import minos.cluster.Cluster;
 import minos.cluster.capability.ClientSource;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
+import minos.sighting.Marks;
 import minos.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the clients of processes. With pipelining, several processes share one client and
@@ -134,6 +137,42 @@ final class ClientConnections {
       if (refCount == 0) {
         client.close();
       }
+    }
+  }
+
+  /**
+   * Its clients send {@link Marks} in place of the workload's values, if the world can see them.
+   */
+  static ClientSource sourceFor(Cluster cluster, RunPlan plan) {
+    boolean takesMarks = cluster.sightingLog().filter(log -> !log.areMarksRefused()).isPresent();
+    return takesMarks && plan.operations().hasUniqueValues()
+        ? process -> new MarkingClient(cluster.open(process))
+        : cluster;
+  }
+
+  private record MarkingClient(Client client) implements Client {
+    @Override
+    public void invoke(Op op, Consumer<Completion> done) {
+      client.invoke(
+          op.value() == null ? op : marked(op, Marks.toWire(op.value())),
+          answer ->
+              done.accept(
+                  new Completion(answer.type(), Marks.fromWire(answer.value()), answer.extra())));
+    }
+
+    private static Op marked(Op op, @Nullable Object mark) {
+      return new Op(
+          op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), mark, op.extra());
+    }
+
+    @Override
+    public void prepare(Op read, Runnable ready) {
+      client.prepare(read, ready);
+    }
+
+    @Override
+    public void close() {
+      client.close();
     }
   }
 }

@@ -1,13 +1,13 @@
 package minos.run.loop;
 
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.GeneratorQueue;
+import minos.run.RunPlan;
 import minos.time.Time;
 
 /** Starts the load from a generator, at the pace of the store. */
@@ -20,48 +20,35 @@ final class GeneratedOperationStarter implements OperationStarter {
   private final LogicalProcesses processes;
   private final HistoryRecorder recorder;
   private final GeneratorQueue queue;
-  private UnaryOperator<Invocation> rewriter = UnaryOperator.identity();
-  private Optional<AdaptiveRate> rate = Optional.empty();
-  private Optional<Rereads> rereads = Optional.empty();
-  private Optional<ClientReserve> reserve = Optional.empty();
+  private final Optional<AdaptiveRate> rate;
+  private final Optional<Rereads> rereads;
 
+  /** If the run routes operations, it also keeps clients in reserve, and the evidence of losses. */
+  private final boolean isRouted;
+
+  /**
+   * @param rate paces the load by the latency of successful operations
+   * @param rereads redirects some reads to objects written around faults
+   */
   GeneratedOperationStarter(
-      Generator load, LogicalProcesses processes, Time time, HistoryRecorder recorder) {
-    this.load = load;
+      RunPlan plan,
+      LogicalProcesses processes,
+      Time time,
+      HistoryRecorder recorder,
+      Optional<AdaptiveRate> rate,
+      Optional<Rereads> rereads) {
+    this.load = plan.operations().load();
     this.processes = processes;
     this.recorder = recorder;
+    this.rate = rate;
+    this.rereads = rereads;
+    this.isRouted = plan.clients().areRouted();
     this.queue =
         new GeneratorQueue(processes, time, recorder::nanosSinceStart, this::beginGenerated);
     queue.setDelayFunction(this::delayNanos);
-  }
-
-  /** Rewrites each generated operation before it starts. */
-  GeneratedOperationStarter withRewriter(UnaryOperator<Invocation> newRewriter) {
-    rewriter = newRewriter;
-    return this;
-  }
-
-  /**
-   * Paces the load with the given rate, and reports the latency of each successful operation to it.
-   */
-  GeneratedOperationStarter withRate(Optional<AdaptiveRate> adaptive) {
-    rate = adaptive;
-    return this;
-  }
-
-  /**
-   * Reports all outcomes to {@link Rereads}, which redirects some reads to objects written around
-   * faults.
-   */
-  GeneratedOperationStarter withRereads(Optional<Rereads> newRereads) {
-    rereads = newRereads;
-    return this;
-  }
-
-  /** Starts operations more slowly while most clients hang. */
-  GeneratedOperationStarter withReserve(ClientReserve clients) {
-    reserve = Optional.of(clients);
-    return this;
+    if (isRouted && plan.background().forbidsStaleReads() && plan.operations().hasUniqueValues()) {
+      recorder.probeMissedWrites();
+    }
   }
 
   @Override
@@ -96,14 +83,14 @@ final class GeneratedOperationStarter implements OperationStarter {
     if (rate.isPresent() && now < rate.get().nextStartNanos()) {
       return rate.get().nextStartNanos() - now;
     }
-    long due = reserve.map(it -> it.nextStartNanos(now)).orElse(now);
+    long due = isRouted ? processes.clientReserve().nextStartNanos(now) : now;
     return now < due ? Math.min(due - now, RESERVE_POLL_NANOS) : 0;
   }
 
   private void beginGenerated(Invocation generated) {
     rate.ifPresent(it -> it.recordStart(recorder.nanosSinceStart()));
     Invocation redirected = rereads.map(it -> it.redirectIfDue(generated)).orElse(generated);
-    begin(rewriter.apply(redirected));
+    begin(isRouted ? recorder.keepEvidence(redirected) : redirected);
   }
 
   private void begin(Invocation invocation) {

@@ -17,13 +17,6 @@ final class RunSteps {
    * @param isDone a pure query: it starts and stops nothing
    */
   record Step(Phase phase, Runnable start, BooleanSupplier isDone) {
-    /**
-     * Creates a step that runs after the history ends. If {@code work} needs the event loop, it
-     * must run the loop itself.
-     */
-    static Step afterHistory(Runnable work) {
-      return new Step(Phase.DONE, work, () -> true);
-    }
 
     /** The same step, but skipped or cut short once a condition holds. */
     Step unless(BooleanSupplier isSkipped) {
@@ -48,7 +41,7 @@ final class RunSteps {
   /**
    * Starts in the load phase.
    *
-   * @param afterTask runs after each task of the event loop, until the history has ended
+   * @param afterTask runs after each task of the event loop
    * @param clock the nanoseconds since the run began
    */
   RunSteps(Time time, Runnable afterTask, LongSupplier clock, Runnable onNewPhase) {
@@ -66,10 +59,9 @@ final class RunSteps {
         enter(step.phase());
       }
       step.start().run();
-      if (phase != Phase.DONE) {
-        await(step, beginsPhase);
-      }
+      await(step, beginsPhase);
     }
+    enter(Phase.DONE);
   }
 
   private void enter(Phase next) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
@@ -29,7 +30,6 @@ import minos.run.ballast.BallastLoad;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunSteps.Step;
 import minos.run.trust.ClusterRecoveryCheck;
-import minos.run.trust.InnerFindings;
 import minos.time.Time;
 
 /**
@@ -44,14 +44,14 @@ public final class Runner {
   private final RunPlan plan;
   private final Time time;
   private final Cluster cluster;
-  private final StatusReporter status;
+  private final Consumer<RunStatus> listener;
   private final HistoryRecorder recorder;
   private final List<String> nodes;
   private final Nemesis nemesis;
   private final LogicalProcesses processes;
   private final OperationStarter load;
   private final NemesisProcess nemesisProcess;
-  private final ClockOffsetRecorder clockRecorder;
+
   private final LeaderRecorder leaders;
   private final ServerObserver servers;
 
@@ -65,10 +65,7 @@ public final class Runner {
   private Generator workloadFinalReads = Generators.nothing();
   private Generator remainingLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
-  private Optional<RunResult> result = Optional.empty();
 
-  private Optional<String> settlingFailure = Optional.empty();
-  private Optional<String> livenessFailure = Optional.empty();
   private volatile boolean stopRequested;
 
   /** Creates a run whose cluster ends with this process, so that its faults need no journal. */
@@ -96,7 +93,8 @@ public final class Runner {
     this.cluster = cluster;
 
     ClientConnections connections =
-        new ClientConnections(MarkedClients.of(cluster, plan), plan.clients().pipelineDepth());
+        new ClientConnections(
+            ClientConnections.sourceFor(cluster, plan), plan.clients().pipelineDepth());
     List<Client> clients = connections.openAndWarmUp(plan, time);
     this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
@@ -117,8 +115,9 @@ public final class Runner {
             .script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
-            .orElseGet(() -> generatedLoad().withRate(rate).withRereads(rereads));
-    this.clockRecorder = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
+            .orElseGet(() ->
+                new GeneratedOperationStarter(plan, processes, time, recorder, rate, rereads));
+
     this.servers = new ServerObserver(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     var unrecordedClients =
@@ -141,22 +140,10 @@ public final class Runner {
     this.nemesisProcess =
         new NemesisProcess(
             nemesis, pacer, onFaultChange, time, recorder, surges, injectOrHealTimeout);
-    this.status = new StatusReporter(recorder, nemesis, leaders, listener);
+    this.listener = listener;
     this.steps = new RunSteps(time, this::afterTask, recorder::nanosSinceStart, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
     dispatcher.watch(processes.clientReserve(), ballast);
-  }
-
-  private GeneratedOperationStarter generatedLoad() {
-    GeneratedOperationStarter generated =
-        new GeneratedOperationStarter(plan.operations().load(), processes, time, recorder);
-    if (!plan.clients().areRouted()) {
-      return generated;
-    }
-    if (plan.background().forbidsStaleReads() && plan.operations().hasUniqueValues()) {
-      recorder.probeMissedWrites();
-    }
-    return generated.withReserve(processes.clientReserve()).withRewriter(recorder::keepEvidence);
   }
 
   /**
@@ -168,7 +155,7 @@ public final class Runner {
    *     could not be healed are suppressed exceptions
    */
   public RunResult run() {
-    return perform(listSteps(FinalCheck.NONE, /* recovery= */ Optional.empty()));
+    return perform(/* finalCheck= */ result -> result);
   }
 
   /**
@@ -182,16 +169,32 @@ public final class Runner {
     var recovery =
         new ClusterRecoveryCheck(
             cluster, runnable.workload(), clients.workloadOptions(runnable.test().seed()));
-    RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
-    return runResult.withInnerFindings(
-        InnerFindings.of(cluster.sighting(), settlingFailure, livenessFailure));
+    return perform(result -> checkAfterHistory(result, check, recovery));
   }
 
-  private RunResult perform(List<Step> allSteps) {
+  private RunResult checkAfterHistory(
+      RunResult ended, FinalCheck check, ClusterRecoveryCheck recovery) {
+    var requests = new FinalRequestCheck(cluster, time, plan, () -> stopRequested);
+    RunResult result =
+        check.includesRequestCheck() ? requests.checkRequests(ended, remainingLoad) : ended;
+    boolean mustSettle =
+        check == FinalCheck.REQUESTS_AND_SETTLING
+            && !result.stopped()
+            && cluster.sighting().isEmpty();
+    boolean mustBeLive = check == FinalCheck.LIVENESS && !result.stopped();
+    Optional<String> settlingFailure =
+        mustSettle ? recovery.checkSettling(result) : Optional.empty();
+    Optional<String> livenessFailure =
+        mustBeLive ? recovery.checkLiveness(result) : Optional.empty();
+    return result.withInnerFindings(
+        ClusterRecoveryCheck.findings(cluster.sighting(), settlingFailure, livenessFailure));
+  }
+
+  private RunResult perform(UnaryOperator<RunResult> finalCheck) {
     try (processes;
         replicas) {
-      steps.perform(allSteps);
-      return result.orElseThrow();
+      steps.perform(listSteps());
+      return finalCheck.apply(endHistory());
     } catch (RunAbortedException e) {
       throw e;
     } catch (RuntimeException | Error e) {
@@ -239,7 +242,7 @@ public final class Runner {
     finalReads.ifPresent(FinalReadRunner::advance);
   }
 
-  private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
+  private List<Step> listSteps() {
     BooleanSupplier isCutShort = () -> stopRequested || finalReads.orElseThrow().hasMissingReads();
     BooleanSupplier isReadBackDone = () -> ballast.map(BallastLoad::isReadBackDone).orElse(true);
     Runnable settle = () -> replicas.startSettling(workloadFinalReads);
@@ -251,18 +254,7 @@ public final class Runner {
         new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopRequested),
         new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
         new Step(Phase.FINAL_READS, this::readBallastBack, isReadBackDone).unless(isCutShort),
-        new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort),
-        Step.afterHistory(this::endHistory),
-        Step.afterHistory(this::sendFinalRequests).unless(() -> !check.includesRequestCheck()),
-        Step.afterHistory(
-                () -> settlingFailure = result.flatMap(recovery.orElseThrow()::checkSettling))
-            .unless(() ->
-                check != FinalCheck.REQUESTS_AND_SETTLING
-                    || wasStopped()
-                    || cluster.sighting().isPresent()),
-        Step.afterHistory(
-                () -> livenessFailure = result.flatMap(recovery.orElseThrow()::checkLiveness))
-            .unless(() -> check != FinalCheck.LIVENESS || wasStopped()));
+        new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort));
   }
 
   private void startLoad() {
@@ -312,21 +304,13 @@ public final class Runner {
     ballast.ifPresent(it -> it.startReadBack(finalReads.orElseThrow().answeringNodes(), timeout));
   }
 
-  /** Closes the clients, so that the later steps find an idle store. */
-  private void endHistory() {
-    result = Optional.of(collectResult());
+  /** Closes the clients, so that the later checks find an idle store. */
+  private RunResult endHistory() {
+    RunResult result = collectResult();
     ballast.ifPresent(BallastLoad::close);
     replicas.close();
     processes.close();
-  }
-
-  private boolean wasStopped() {
-    return result.orElseThrow().stopped();
-  }
-
-  private void sendFinalRequests() {
-    var requests = new FinalRequestCheck(cluster, time, plan, () -> stopRequested);
-    result = result.map(it -> requests.checkRequests(it, remainingLoad));
+    return result;
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
@@ -338,10 +322,10 @@ public final class Runner {
       finalReads.ifPresent(reads -> reads.finishWithin(STOPPED_READS_LIMIT_NANOS));
     }
     if (ticks.countTickAndCheckNewSecond(recorder.nanosSinceStart())) {
-      status.beginSecond();
+      ticks.beginSecond(recorder.completedOpCount());
       reportStatus();
       leaders.poll();
-      clockRecorder.recordOffsets();
+      servers.recordClockOffsets();
       servers.sampleResources();
     } else {
       leaders.pollIfDue();
@@ -350,7 +334,14 @@ public final class Runner {
   }
 
   private void reportStatus() {
-    status.report(steps.phase());
+    listener.accept(
+        new RunStatus(
+            steps.phase(),
+            recorder.nanosSinceStart(),
+            recorder.counts(),
+            ticks.completedInLastSecond(),
+            nemesis.unhealedLabels(),
+            leaders.currentLeader()));
   }
 
   private RunResult collectResult() {
@@ -378,7 +369,8 @@ public final class Runner {
             cluster.isExtinct(),
             loadLength.hasEndedStuck(),
             leaders.lastChange()),
-        stopRequested);
+        stopRequested,
+        /* innerFindings= */ List.of());
   }
 
   private BackgroundResults backgroundResults() {

@@ -4,7 +4,10 @@ import java.util.Optional;
 import minos.cluster.capability.ServerHealth;
 import minos.run.RunResult;
 
-/** Counts the periodic wake-ups of a run, and detects CPU starvation from their delays. */
+/**
+ * Counts the periodic wake-ups of a run, measures its throughput, and detects CPU starvation from
+ * their delays.
+ */
 final class Ticks {
   private static final long PERIOD_NANOS = 100_000_000;
   private static final int TICKS_PER_SECOND = 10;
@@ -15,6 +18,8 @@ final class Ticks {
   private long count;
   private long nextTickDueNanos = Long.MAX_VALUE;
   private long longestDelayNanos;
+  private long completedBeforeThisSecond;
+  private long completedInLastSecond;
 
   /** Counts a tick, and returns whether it is the first tick of a second. */
   boolean countTickAndCheckNewSecond(long nanos) {
@@ -22,6 +27,15 @@ final class Ticks {
     boolean beginsSecond = count % TICKS_PER_SECOND == 0;
     count++;
     return beginsSecond;
+  }
+
+  void beginSecond(long completedOps) {
+    completedInLastSecond = completedOps - completedBeforeThisSecond;
+    completedBeforeThisSecond = completedOps;
+  }
+
+  long completedInLastSecond() {
+    return completedInLastSecond;
   }
 
   /** Records when the next tick is due, and returns the delay until then. */

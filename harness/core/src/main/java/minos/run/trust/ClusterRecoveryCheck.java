@@ -5,15 +5,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Members;
 import minos.cluster.Node;
+import minos.cluster.Sighting;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generator.Next;
 import minos.generate.Seed;
+import minos.outcome.Finding;
+import minos.outcome.RunCheck;
+import minos.outcome.stack.ErrorReport;
+import minos.outcome.stack.Signature;
 import minos.run.RunResult;
 import minos.run.Workload;
 
@@ -181,5 +187,37 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
       }
     }
     return members.voters();
+  }
+
+  /**
+   * Returns at most one finding about invariants, and one about liveness.
+   *
+   * @param invariant the first invariant that the nodes violated
+   * @param settlingFailure a sentence on why the nodes did not settle after healing
+   * @param livenessFailure the result of {@link #checkLiveness}
+   */
+  public static List<Finding> findings(
+      Optional<Sighting> invariant,
+      Optional<String> settlingFailure,
+      Optional<String> livenessFailure) {
+    return Stream.of(
+            invariant
+                .map(ClusterRecoveryCheck::violation)
+                .or(() -> settlingFailure.map(why -> violation(RunCheck.INVARIANTS, why))),
+            livenessFailure.map(
+                why -> violation(RunCheck.LIVENESS, "The nodes did not recover: " + why + ".")))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Finding violation(Sighting invariant) {
+    return violation(RunCheck.INVARIANTS, invariant.sentence())
+        .with(
+            new ErrorReport(
+                Signature.of(invariant.property(), /* frames= */ List.of()), /* text= */ ""));
+  }
+
+  private static Finding violation(RunCheck check, String sentence) {
+    return Finding.of(check, /* isViolation= */ true, List.of(sentence));
   }
 }

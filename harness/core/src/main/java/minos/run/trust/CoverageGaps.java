@@ -1,12 +1,27 @@
 package minos.run.trust;
 
+import static minos.cluster.StoreEvent.Kind.COMPACTION;
+import static minos.cluster.StoreEvent.Kind.LOG_ROLL;
+import static minos.cluster.StoreEvent.Kind.SNAPSHOT;
+import static minos.cluster.StoreEvent.Kind.SNAPSHOT_INSTALL;
+import static minos.untested.NotTested.Importance.HIGH;
+import static minos.untested.NotTested.Importance.LOW;
+import static minos.untested.NotTested.Importance.REQUIRED;
+import static minos.untested.NotTested.Kind.FAULTS;
+import static minos.untested.NotTested.Kind.NODES;
+import static minos.untested.NotTested.Kind.OBJECTS;
+import static minos.untested.NotTested.Kind.OPERATIONS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import minos.cluster.StateRequest;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 import minos.fault.BugClass;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -17,8 +32,6 @@ import minos.run.Coverage;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.untested.NotTested;
-import minos.untested.NotTested.Importance;
-import minos.untested.NotTested.Kind;
 import minos.untested.Subjects;
 
 /**
@@ -37,17 +50,17 @@ record CoverageGaps(
       "lower the store's threshold; Minos looks in its output and its 'files'";
 
   Stream<NotTested> entries() {
-    return Stream.of(
-            dataAssumedDurable(),
-            writeCountGaps(),
-            situationGaps(),
-            maintenanceGaps(),
-            ballastGaps(),
-            replicaGaps(),
-            collectionSizeGaps(),
-            outageGaps(),
-            checkerGaps())
-        .flatMap(entries -> entries);
+    List<NotTested> gaps = new ArrayList<>();
+    addDataAssumedDurable(gaps);
+    addWriteCount(gaps);
+    addSituations(gaps);
+    addMaintenance(gaps);
+    addBallast(gaps);
+    addReplicas(gaps);
+    addCollectionSizes(gaps);
+    addOutages(gaps);
+    addChecker(gaps);
+    return gaps.stream();
   }
 
   /** See {@link NotTestedFinder#attemptedSubjects}. */
@@ -61,7 +74,7 @@ record CoverageGaps(
       subjects.addAll(List.of(Subjects.BALLAST, Subjects.LARGE_VALUES, Subjects.DELETED_KEYS));
       subjects.add(BALLAST_AT_EACH_NODE);
     }
-    if (background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0) {
+    if (hasSeen(SNAPSHOT_INSTALL)) {
       subjects.add(Subjects.SNAPSHOT_CATCH_UP);
     }
     if (nodeCount > 1) {
@@ -75,219 +88,190 @@ record CoverageGaps(
   }
 
   /** The data that power losses kept ("spared"), since Minos could not safely discard it. */
-  private Stream<NotTested> dataAssumedDurable() {
-    return background().syscallKinds().spared().stream()
-        .sorted()
-        .map(data ->
-            new NotTested(
-                Kind.FAULTS,
-                Importance.HIGH,
-                "the loss of " + data.description(),
-                "Minos assumes that it is durable",
-                data.remedy()));
+  private void addDataAssumedDurable(List<NotTested> gaps) {
+    for (SystemCalls.Spared data : new TreeSet<>(background().syscallKinds().spared())) {
+      String subject = "the loss of " + data.description();
+      gaps.add(
+          new NotTested(FAULTS, HIGH, subject, "Minos assumes that it is durable", data.remedy()));
+    }
   }
 
-  private Stream<NotTested> writeCountGaps() {
+  private void addWriteCount(List<NotTested> gaps) {
     long changes = result.operations().coverage().total().changes();
-    return result.faultPlan().isDense() && changes < Coverage.ACKED_WRITES_MIN
-        ? Stream.of(
-            objectGap(
-                Importance.HIGH,
-                Subjects.MANY_CHANGES,
-                "the store acknowledged only " + changes,
-                "raise --time"))
-        : Stream.empty();
+    if (result.faultPlan().isDense() && changes < Coverage.ACKED_WRITES_MIN) {
+      String reason = "the store acknowledged only " + changes;
+      gaps.add(new NotTested(OBJECTS, HIGH, Subjects.MANY_CHANGES, reason, "raise --time"));
+    }
   }
 
   /** The unreached situations: cluster states that take several faults in the right order. */
-  private Stream<NotTested> situationGaps() {
+  private void addSituations(List<NotTested> gaps) {
     if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportsLeader()) {
-      return Stream.empty();
+      return;
     }
     boolean hasSystemCallFaults =
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
-    return Stream.of(Situation.values())
+    Stream.of(Situation.values())
         .filter(it -> !background().situations().containsKey(it))
         .filter(it -> hasSystemCallFaults || !it.needsSystemCallFault())
-        // If no snapshot was installed at all, maintenanceGaps reports that instead.
-        .filter(it ->
-            it != Situation.LED_AFTER_SNAPSHOT
-                || background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
-        .map(it ->
-            new NotTested(
-                Kind.FAULTS,
-                Importance.HIGH,
-                it.description(),
-                "not reached",
-                "raise --time, or run more seeds"));
+        // If no snapshot was installed at all, addMaintenance reports that instead.
+        .filter(it -> it != Situation.LED_AFTER_SNAPSHOT || hasSeen(SNAPSHOT_INSTALL))
+        .map(Situation::description)
+        .forEach(it ->
+            gaps.add(
+                new NotTested(FAULTS, HIGH, it, "not reached", "raise --time, or run more seeds")));
   }
 
-  private Stream<NotTested> ballastGaps() {
+  private boolean hasSeen(StoreEvent.Kind event) {
+    return background().eventCount(event) > 0;
+  }
+
+  private void addBallast(List<NotTested> gaps) {
     BallastLimits limits = plan.ballast();
     BackgroundResults.Ballast written = background().ballast();
     if (written.changes() == 0) {
-      return Stream.of(missingBallastGap(limits));
+      addMissingBallast(gaps, limits);
+      return;
     }
-    List<NotTested> entries = new ArrayList<>();
-    if (written.readBack() < written.keys()) {
+    long unread = written.keys() - written.readBack();
+    if (unread > 0) {
       String count =
-          String.format(
-              Locale.ROOT,
-              "%,d of %,d were not read in the end",
-              written.keys() - written.readBack(),
-              written.keys());
-      entries.add(
-          objectGap(
-              Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
+          String.format(Locale.ROOT, "%,d of %,d were not read in the end", unread, written.keys());
+      gaps.add(
+          new NotTested(
+              OBJECTS, REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
     }
     if (!written.cutShortAt().isEmpty()) {
       String reason = "reading it back took too long at " + String.join(", ", written.cutShortAt());
-      entries.add(objectGap(Importance.HIGH, BALLAST_AT_EACH_NODE, reason, "raise --recovery"));
+      gaps.add(new NotTested(OBJECTS, HIGH, BALLAST_AT_EACH_NODE, reason, "raise --recovery"));
     }
-    boolean wasSizeReduced = limits.reductionReason().isPresent();
-    if (wasSizeReduced || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
-      entries.add(
-          objectGap(
-              Importance.HIGH,
-              Subjects.LARGE_VALUES,
-              limits
-                  .reductionReason()
-                  .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
-              wasSizeReduced
-                  ? "if the store takes more, let 'write' and 'read' pass strings"
-                  : "raise --time, or --set ballast"));
+    if (limits.reductionReason().isPresent()) {
+      String remedy = "if the store takes more, let 'write' and 'read' pass strings";
+      gaps.add(
+          new NotTested(
+              OBJECTS, HIGH, Subjects.LARGE_VALUES, limits.reductionReason().get(), remedy));
+    } else if (written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
+      String reason = "the largest had " + BallastLimits.formatSize(written.largestBytes());
+      gaps.add(
+          new NotTested(
+              OBJECTS, HIGH, Subjects.LARGE_VALUES, reason, "raise --time, or --set ballast"));
     }
     if (!limits.supportsDeletes()) {
-      entries.add(
-          objectGap(
-              Importance.LOW,
-              Subjects.DELETED_KEYS,
-              "no delete succeeded at the start, or there is none",
-              "describe 'delete'"));
+      String reason = "no delete succeeded at the start, or there is none";
+      gaps.add(new NotTested(OBJECTS, LOW, Subjects.DELETED_KEYS, reason, "describe 'delete'"));
     }
-    return entries.stream();
   }
 
-  private static NotTested missingBallastGap(BallastLimits limits) {
+  private static void addMissingBallast(List<NotTested> gaps, BallastLimits limits) {
     boolean acceptsBallast = limits.valueBytes().isPresent();
     if (acceptsBallast) {
-      return objectGap(
-          Importance.HIGH, Subjects.BALLAST, "no write of ballast succeeded", "raise --time");
+      gaps.add(
+          new NotTested(
+              OBJECTS, HIGH, Subjects.BALLAST, "no write of ballast succeeded", "raise --time"));
+      return;
     }
     boolean isOff = limits.equals(BallastLimits.NOT_REQUESTED);
-    return objectGap(
-        Importance.HIGH,
-        Subjects.BALLAST,
-        limits.reductionReason().orElse("the run had no ballast"),
-        isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key");
+    String reason = limits.reductionReason().orElse("the run had no ballast");
+    String remedy = isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key";
+    gaps.add(new NotTested(OBJECTS, HIGH, Subjects.BALLAST, reason, remedy));
   }
 
   /** Maintenance means snapshots, compactions and new log files. */
-  private Stream<NotTested> maintenanceGaps() {
+  private void addMaintenance(List<NotTested> gaps) {
     boolean watchesMaintenance =
         result.faultPlan().schedule().reactsToStore() || plan.ballast().valueBytes().isPresent();
     if (!watchesMaintenance) {
       String reason = "Minos looks for them only with ballast or dense faults";
       String remedy = "use --fault-schedule dense";
-      return Stream.of(
-          objectGap(Importance.HIGH, Subjects.SNAPSHOTS, reason, remedy),
-          objectGap(Importance.LOW, COMPACTIONS, reason, remedy));
+      gaps.add(new NotTested(OBJECTS, HIGH, Subjects.SNAPSHOTS, reason, remedy));
+      gaps.add(new NotTested(OBJECTS, LOW, COMPACTIONS, reason, remedy));
+      return;
     }
     long changes =
         background().ballast().changes() + result.operations().coverage().total().changes();
     String noneSeenReason = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
     // Installing or damaging a snapshot proves that a snapshot existed.
     boolean hasSnapshot =
-        background().eventCount(StoreEvent.Kind.SNAPSHOT) > 0
-            || background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0
+        hasSeen(SNAPSHOT)
+            || hasSeen(SNAPSHOT_INSTALL)
             || UntestedFaults.testedFaults(result.faults()).stream()
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
-    List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
-      entries.add(
-          objectGap(Importance.HIGH, Subjects.SNAPSHOTS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
+      gaps.add(
+          new NotTested(OBJECTS, HIGH, Subjects.SNAPSHOTS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
-    if (nodeCount > 1 && background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
-      entries.add(
-          objectGap(
-              hasSnapshot ? Importance.HIGH : Importance.LOW,
-              Subjects.SNAPSHOT_CATCH_UP,
-              "no node's output said that it received one",
-              "let the store keep a shorter log, or log 'installed snapshot'"));
+    if (nodeCount > 1 && !hasSeen(SNAPSHOT_INSTALL)) {
+      String reason = "no node's output said that it received one";
+      String remedy = "let the store keep a shorter log, or log 'installed snapshot'";
+      gaps.add(
+          new NotTested(
+              OBJECTS, hasSnapshot ? HIGH : LOW, Subjects.SNAPSHOT_CATCH_UP, reason, remedy));
     }
-    if (background().eventCount(StoreEvent.Kind.LOG_ROLL) == 0
-        && background().eventCount(StoreEvent.Kind.COMPACTION) == 0) {
-      entries.add(objectGap(Importance.LOW, COMPACTIONS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
+    if (!hasSeen(LOG_ROLL) && !hasSeen(COMPACTION)) {
+      gaps.add(new NotTested(OBJECTS, LOW, COMPACTIONS, noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
-    return entries.stream();
   }
 
   /** A gap if nothing showed each replica's own state, so a lagging one could go unnoticed. */
-  private Stream<NotTested> replicaGaps() {
+  private void addReplicas(List<NotTested> gaps) {
     boolean areReplicasCovered =
         nodeCount == 1
             || plan.stateRequest() != StateRequest.NONE
             || background().replicas().agreeing().size() >= nodeCount;
-    return areReplicasCovered
-        ? Stream.empty()
-        : Stream.of(
-            new NotTested(
-                Kind.NODES,
-                Importance.HIGH,
-                Subjects.REPLICA_CATCH_UP,
-                "a node may refuse reads or pass them on",
-                "describe 'state'"));
+    if (!areReplicasCovered) {
+      String reason = "a node may refuse reads or pass them on";
+      gaps.add(new NotTested(NODES, HIGH, Subjects.REPLICA_CATCH_UP, reason, "describe 'state'"));
+    }
   }
 
-  private Stream<NotTested> collectionSizeGaps() {
-    String reason = "the workload keeps them short, and ballast has only registers";
-    if (successfulOperations("enqueue", "append").findAny().isEmpty()) {
-      return Stream.empty();
+  private void addCollectionSizes(List<NotTested> gaps) {
+    if (successfulOperations("enqueue", "append").findAny().isPresent()) {
+      String reason = "the workload keeps them short, and ballast has only registers";
+      gaps.add(
+          new NotTested(
+              OBJECTS, HIGH, Subjects.LONG_COLLECTIONS, reason, "add a workload of your own"));
     }
-    return Stream.of(
-        objectGap(
-            Importance.HIGH, Subjects.LONG_COLLECTIONS, reason, "add a workload of your own"));
   }
 
   /** Reports the run's longest outage, since any longer one is untested. */
-  private Stream<NotTested> outageGaps() {
-    return result.faults().stream()
-        .filter(fault ->
-            Set.of(Fault.Family.PARTITION, Fault.Family.KILL, Fault.Family.PAUSE)
-                .contains(fault.fault().family()))
-        .filter(FaultRecord::proven)
-        .mapToLong(FaultRecord::activeNanos)
-        .max()
-        .stream()
-        .mapToObj(nanos ->
-            new NotTested(
-                Kind.FAULTS,
-                Importance.HIGH,
-                Subjects.LONG_OUTAGES,
-                "the longest in a run lasted " + RunTrustCheck.formatSeconds(nanos),
-                "raise 'takeover' above the store's timeouts"));
+  private void addOutages(List<NotTested> gaps) {
+    Set<Fault.Family> outages =
+        Set.of(Fault.Family.PARTITION, Fault.Family.KILL, Fault.Family.PAUSE);
+    OptionalLong longest =
+        result.faults().stream()
+            .filter(fault -> fault.proven() && outages.contains(fault.fault().family()))
+            .mapToLong(FaultRecord::activeNanos)
+            .max();
+    if (longest.isPresent()) {
+      String reason =
+          "the longest in a run lasted " + RunTrustCheck.formatSeconds(longest.getAsLong());
+      gaps.add(
+          new NotTested(
+              FAULTS,
+              HIGH,
+              Subjects.LONG_OUTAGES,
+              reason,
+              "raise 'takeover' above the store's timeouts"));
+    }
   }
 
-  private Stream<NotTested> checkerGaps() {
-    Stream<NotTested> lockOwnerGaps =
-        successfulOperations("release")
-            .map(f -> checkerGap(Subjects.LOCK_OWNER, "the lock models do not track owners"));
-    Stream<NotTested> refusalGaps =
-        successfulOperations("cas", "acquire")
-            .map(f -> checkerGap(Subjects.refusalOf(f), "Minos checks only that it had no effect"));
-    return isUserWorkload ? Stream.empty() : Stream.concat(lockOwnerGaps, refusalGaps);
+  private void addChecker(List<NotTested> gaps) {
+    if (isUserWorkload) {
+      return;
+    }
+    if (result.operations().hasSucceeded("release")) {
+      String reason = "the lock models do not track owners";
+      gaps.add(new NotTested(OPERATIONS, HIGH, Subjects.LOCK_OWNER, reason, CUSTOM_CHECKER_REMEDY));
+    }
+    String reason = "Minos checks only that it had no effect";
+    successfulOperations("cas", "acquire")
+        .forEach(f ->
+            gaps.add(
+                new NotTested(
+                    OPERATIONS, HIGH, Subjects.refusalOf(f), reason, CUSTOM_CHECKER_REMEDY)));
   }
 
   private Stream<String> successfulOperations(String... operations) {
     return Stream.of(operations).filter(result.operations()::hasSucceeded);
-  }
-
-  private static NotTested checkerGap(String what, String reason) {
-    return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, CUSTOM_CHECKER_REMEDY);
-  }
-
-  private static NotTested objectGap(
-      Importance importance, String what, String reason, String remedy) {
-    return new NotTested(Kind.OBJECTS, importance, what, reason, remedy);
   }
 }

@@ -1,5 +1,13 @@
 package minos.run.trust;
 
+import static minos.untested.NotTested.Importance.HIGH;
+import static minos.untested.NotTested.Importance.LOW;
+import static minos.untested.NotTested.Importance.REQUIRED;
+import static minos.untested.NotTested.Kind.FAULTS;
+import static minos.untested.NotTested.Kind.NODES;
+import static minos.untested.NotTested.Kind.OBJECTS;
+import static minos.untested.NotTested.Kind.OPERATIONS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import minos.check.Counts;
 import minos.check.SuccessRate;
 import minos.cluster.SystemCalls;
 import minos.fault.ExcludedFaults;
@@ -20,8 +29,6 @@ import minos.run.RunResult;
 import minos.run.RunnableTest;
 import minos.run.WorkloadSource;
 import minos.untested.NotTested;
-import minos.untested.NotTested.Importance;
-import minos.untested.NotTested.Kind;
 import minos.untested.Subjects;
 
 /**
@@ -41,19 +48,18 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   }
 
   public List<NotTested> findAfterRun(RunResult result) {
-    return NotTested.sorted(
-        Stream.of(
-                resourceGrowth(result),
-                unreadObjects(result),
-                failedOperations(result),
-                durabilityGaps(result),
-                untestedFaults().notTestedBy(result.faults()),
-                unusedDescriptionParts(),
-                coverageGaps(result).stream().flatMap(CoverageGaps::entries),
-                failoverGaps(result),
-                unreadNodes(result),
-                untestedClusterSize())
-            .flatMap(entries -> entries));
+    List<NotTested> gaps = new ArrayList<>();
+    addResourceGrowth(gaps, result);
+    addUnreadObjects(gaps, result);
+    addFailedOperations(gaps, result);
+    addDurability(gaps, result);
+    untestedFaults().notTestedBy(result.faults()).forEach(gaps::add);
+    unusedDescriptionParts().forEach(gaps::add);
+    coverageGaps(result).stream().flatMap(CoverageGaps::entries).forEach(gaps::add);
+    addFailover(gaps, result);
+    addUnreadNodes(gaps, result);
+    addClusterSize(gaps);
+    return NotTested.sorted(gaps.stream());
   }
 
   /**
@@ -97,17 +103,13 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             .anyMatch(it -> it.leavesMajority() && it.failover().hasAckedWrite());
   }
 
-  private static Stream<NotTested> resourceGrowth(RunResult result) {
-    List<String> growth = result.servers().resourceGrowth();
-    return growth.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            new NotTested(
-                Kind.NODES,
-                Importance.HIGH,
-                "a possible leak",
-                String.join(", and ", growth),
-                "raise --time to see whether that ends"));
+  private static void addResourceGrowth(List<NotTested> gaps, RunResult result) {
+    String growth = String.join(", and ", result.servers().resourceGrowth());
+    if (!growth.isEmpty()) {
+      gaps.add(
+          new NotTested(
+              NODES, HIGH, "a possible leak", growth, "raise --time to see whether that ends"));
+    }
   }
 
   private Optional<DescribedStore> describedStore() {
@@ -126,11 +128,11 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return describedStore().stream().flatMap(store -> store.untestedParts(run.test()).stream());
   }
 
-  private Stream<NotTested> unreadObjects(RunResult result) {
+  private void addUnreadObjects(List<NotTested> gaps, RunResult result) {
     Coverage.ReadBack readBack = result.operations().coverage().readBack();
     long unreadCount = readBack.changed() - readBack.readAtAnyNode();
     if (unreadCount == 0) {
-      return Stream.empty();
+      return;
     }
     String unreadText =
         String.format(
@@ -139,36 +141,28 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         !result.stopped()
             && result.recovery().reads().missing().isEmpty()
             && run.test().clients().ops().isEmpty();
-    return Stream.of(
-        new NotTested(
-            Kind.OBJECTS,
-            Importance.HIGH,
-            "changed objects",
-            didFinalReadsFinish
-                ? unreadText + ", since the workload has no final read for them"
-                : unreadText,
-            didFinalReadsFinish
-                ? "use a workload that reads them"
-                : "let a new run end by itself"));
+    String reason =
+        unreadText + (didFinalReadsFinish ? ", since the workload has no final read for them" : "");
+    String remedy =
+        didFinalReadsFinish ? "use a workload that reads them" : "let a new run end by itself";
+    gaps.add(new NotTested(OBJECTS, HIGH, "changed objects", reason, remedy));
   }
 
   /**
    * An operation that never succeeded blocks a pass only after many attempts, since a few may fail
    * by chance.
    */
-  private Stream<NotTested> failedOperations(RunResult result) {
-    return result.operations().counts().entrySet().stream()
-        .filter(counts -> counts.getValue().ok() == 0)
-        .map(counts -> {
-          long attempts = counts.getValue().invoked();
-          boolean blocksPass = describedStore().isPresent() && attempts >= SuccessRate.MIN_ATTEMPTS;
-          return new NotTested(
-              Kind.OPERATIONS,
-              blocksPass ? Importance.REQUIRED : Importance.HIGH,
-              counts.getKey(),
-              "none of " + attempts + " succeeded",
-              "look at their errors in history.jsonl, or raise --time");
-        });
+  private void addFailedOperations(List<NotTested> gaps, RunResult result) {
+    String remedy = "look at their errors in history.jsonl, or raise --time";
+    for (Map.Entry<String, Counts> each : result.operations().counts().entrySet()) {
+      long attempts = each.getValue().invoked();
+      if (each.getValue().ok() == 0) {
+        boolean blocksPass = describedStore().isPresent() && attempts >= SuccessRate.MIN_ATTEMPTS;
+        String reason = "none of " + attempts + " succeeded";
+        gaps.add(
+            new NotTested(OPERATIONS, blocksPass ? REQUIRED : HIGH, each.getKey(), reason, remedy));
+      }
+    }
   }
 
   /** Empty unless the store has a {@code minos.yaml}, to whose keys the remedies refer. */
@@ -186,7 +180,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
    * Reports durability as untested unless a power loss of all nodes counts as tested. If the run
    * had no power loss at all, {@link UntestedFaults} reports that instead.
    */
-  private Stream<NotTested> durabilityGaps(RunResult result) {
+  private void addDurability(List<NotTested> gaps, RunResult result) {
     List<FaultRecord> powerLosses =
         result.faults().stream()
             .filter(fault -> fault.fault().type().losesPowerImmediately())
@@ -195,16 +189,13 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         powerLosses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
     boolean hasTestedTotalLoss = !UntestedFaults.testedFaults(lossesOfAllNodes).isEmpty();
     if (powerLosses.isEmpty() || hasTestedTotalLoss) {
-      return Stream.empty();
+      return;
     }
     if (lossesOfAllNodes.isEmpty()) {
-      return Stream.of(
-          new NotTested(
-              Kind.FAULTS,
-              Importance.HIGH,
-              Subjects.DURABILITY,
-              "no power loss hit all nodes at once, and replicas hide what one loses",
-              "use --faults power-loss-all"));
+      String reason = "no power loss hit all nodes at once, and replicas hide what one loses";
+      gaps.add(
+          new NotTested(FAULTS, HIGH, Subjects.DURABILITY, reason, "use --faults power-loss-all"));
+      return;
     }
     // Data that a simulated power loss spares, such as io_uring writes, can hide a missing sync.
     Optional<SystemCalls.Spared> sparedData =
@@ -212,18 +203,17 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             .filter(SystemCalls.Spared::mayHideMissingSync)
             .sorted()
             .findFirst();
-    return Stream.of(
+    String reason = UntestedFaults.whyNotCounted(lossesOfAllNodes.getFirst());
+    String remedy =
+        sparedData
+            .map(SystemCalls.Spared::remedy)
+            .orElse("see the power loss of all nodes in faults.json");
+    gaps.add(
         new NotTested(
-            Kind.FAULTS,
-            sparedData.isPresent() ? Importance.REQUIRED : Importance.HIGH,
-            Subjects.DURABILITY,
-            UntestedFaults.whyNotCounted(lossesOfAllNodes.getFirst()),
-            sparedData
-                .map(SystemCalls.Spared::remedy)
-                .orElse("see the power loss of all nodes in faults.json")));
+            FAULTS, sparedData.isPresent() ? REQUIRED : HIGH, Subjects.DURABILITY, reason, remedy));
   }
 
-  private Stream<NotTested> failoverGaps(RunResult result) {
+  private void addFailover(List<NotTested> gaps, RunResult result) {
     List<FaultRecord> faultsLeavingMajority =
         result.faults().stream()
             .filter(fault -> fault.effective() && fault.availability().leavesMajority())
@@ -234,50 +224,37 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 fault.fault().unresolved().needsLeader() && !fault.exposure().missedLeader());
     boolean keptLeader =
         hitLeader && result.operations().coverage().leaderChanges().equals(OptionalInt.of(0));
-    List<NotTested> entries = new ArrayList<>();
     if (keptLeader || RunTrustCheck.faultsWithOutage(result).findAny().isPresent()) {
-      entries.add(
-          new NotTested(
-              Kind.FAULTS,
-              Importance.HIGH,
-              Subjects.FAILOVER,
-              keptLeader
-                  ? "no other node took over from the leader"
-                  : "no write succeeded during a fault that left a majority",
-              "if the store supports failover, raise 'takeover' or --fault-interval"));
+      String reason =
+          keptLeader
+              ? "no other node took over from the leader"
+              : "no write succeeded during a fault that left a majority";
+      String remedy = "if the store supports failover, raise 'takeover' or --fault-interval";
+      gaps.add(new NotTested(FAULTS, HIGH, Subjects.FAILOVER, reason, remedy));
     }
     if (describedStore().isPresent()
         && support.nodeCount() > 1
         && result.operations().coverage().leaderChanges().isEmpty()) {
-      entries.add(
-          new NotTested(
-              Kind.FAULTS,
-              Importance.LOW,
-              Subjects.LEADER_FAULTS,
-              "no leader was known",
-              "describe 'leads' if the store has a leader"));
+      String remedy = "describe 'leads' if the store has a leader";
+      gaps.add(new NotTested(FAULTS, LOW, Subjects.LEADER_FAULTS, "no leader was known", remedy));
     }
-    return entries.stream();
   }
 
   /** A node that refuses clients may be a correct follower, but then its data is never checked. */
-  private static Stream<NotTested> unreadNodes(RunResult result) {
+  private static void addUnreadNodes(List<NotTested> gaps, RunResult result) {
     Coverage coverage = result.operations().coverage();
-    Coverage.ReadBack readBack = coverage.readBack();
-    return readBack.byNode().entrySet().stream()
-        .filter(node -> node.getValue() < readBack.readAtAnyNode())
-        .map(node -> {
-          boolean hadNoSuccess =
-              Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));
-          return new NotTested(
-              Kind.NODES,
-              Importance.HIGH,
-              Subjects.dataAt(node.getKey()),
-              hadNoSuccess
-                  ? "no request ever succeeded there"
-                  : "not all final reads succeeded there",
-              "if only the leader answers, run more seeds so that other nodes finish as leader");
-        });
+    String remedy =
+        "if only the leader answers, run more seeds so that other nodes finish as leader";
+    for (Map.Entry<String, Long> reads : coverage.readBack().byNode().entrySet()) {
+      if (reads.getValue() < coverage.readBack().readAtAnyNode()) {
+        boolean hadNoSuccess = Coverage.Successes.NONE.equals(coverage.nodes().get(reads.getKey()));
+        String reason =
+            hadNoSuccess
+                ? "no request ever succeeded there"
+                : "not all final reads succeeded there";
+        gaps.add(new NotTested(NODES, HIGH, Subjects.dataAt(reads.getKey()), reason, remedy));
+      }
+    }
   }
 
   /** The size of the largest role: three servers and two proxies are not five replicas. */
@@ -288,21 +265,19 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         .orElse(support.nodeCount());
   }
 
-  private Stream<NotTested> untestedClusterSize() {
+  private void addClusterSize(List<NotTested> gaps) {
     int nodes = serverCount();
     boolean isSizeConfigurable = run.system().definedNodes().isEmpty();
     boolean isAlone = support.nodeCount() == 1;
     if (nodes >= RECOMMENDED_NODES
         || !run.system().hasPeers()
         || (isAlone && !isSizeConfigurable)) {
-      return Stream.empty();
+      return;
     }
-    return Stream.of(
-        new NotTested(
-            Kind.NODES,
-            isAlone ? Importance.HIGH : Importance.LOW,
-            isAlone ? Subjects.REPLICATION : Subjects.FIVE_NODES,
-            "the run had " + nodes + (nodes == 1 ? " node" : " nodes"),
-            isSizeConfigurable ? "use --nodes " + RECOMMENDED_NODES : "describe a larger cluster"));
+    String subject = isAlone ? Subjects.REPLICATION : Subjects.FIVE_NODES;
+    String reason = "the run had " + nodes + (nodes == 1 ? " node" : " nodes");
+    String remedy =
+        isSizeConfigurable ? "use --nodes " + RECOMMENDED_NODES : "describe a larger cluster";
+    gaps.add(new NotTested(NODES, isAlone ? HIGH : LOW, subject, reason, remedy));
   }
 }

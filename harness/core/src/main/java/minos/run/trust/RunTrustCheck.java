@@ -44,6 +44,8 @@ public final class RunTrustCheck {
   /** A run without writes but with this many successes is taken to be read-only, not stuck. */
   private static final int READ_ONLY_SUCCESSES_MIN = 10;
 
+  private static final double PERCENT = 100;
+
   private RunTrustCheck() {}
 
   /**
@@ -60,7 +62,7 @@ public final class RunTrustCheck {
       outcome =
           outcome.withCheckResult(
               RunCheck.AVAILABILITY,
-              AvailabilityCheck.check(result.totalCounts(), requiredAvailability.get()));
+              checkAvailability(result.totalCounts(), requiredAvailability.get()));
     }
     return checksNodes
         ? outcome
@@ -337,5 +339,27 @@ public final class RunTrustCheck {
               .anyMatch(
                   fault -> fault.requestedNanos() <= exit.exitTimeNanos().orElse(Long.MAX_VALUE));
     }
+  }
+
+  /**
+   * Compares the share of successful operations with the minimum.
+   *
+   * @param requiredShare the share of operations that must succeed
+   */
+  public static Verdict checkAvailability(Counts operations, double requiredShare) {
+    if (operations.ok() >= requiredShare * operations.invoked()) {
+      return Verdict.valid(RunCheck.AVAILABILITY.label());
+    }
+    String reason =
+        String.format(
+            Locale.ROOT,
+            "Only %,d of %,d operations succeeded (%.2f %%), but the test requires %s.",
+            operations.ok(),
+            operations.invoked(),
+            PERCENT * operations.ok() / operations.invoked(),
+            requiredShare == 1
+                ? "all"
+                : String.format(Locale.ROOT, "%.2f %%", PERCENT * requiredShare));
+    return Verdict.invalid(RunCheck.AVAILABILITY.label(), reason);
   }
 }

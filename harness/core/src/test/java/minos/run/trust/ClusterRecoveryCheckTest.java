@@ -182,7 +182,8 @@ class ClusterRecoveryCheckTest {
                 false,
                 false,
                 Optional.empty()),
-            false);
+            false,
+            /* innerFindings= */ List.of());
     return new ClusterRecoveryCheck(cluster, workload, OPTIONS).checkLiveness(calm);
   }
 

@@ -174,6 +174,7 @@ class FaultScriptDeviationsTest {
         result.servers(),
         result.phases(),
         result.recovery(),
-        result.stopped());
+        result.stopped(),
+        /* innerFindings= */ List.of());
   }
 }

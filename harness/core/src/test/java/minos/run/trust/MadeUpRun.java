@@ -184,7 +184,8 @@ final class MadeUpRun {
             /* allNodesExited= */ false,
             wasStuck,
             /* lastLeaderChange= */ Optional.empty()),
-        isStopped);
+        isStopped,
+        /* innerFindings= */ List.of());
   }
 
   Outcome outcome() {

@@ -265,7 +265,7 @@ class RunDoubtsTest {
     RunResult result =
         run.result()
             .withInnerFindings(
-                InnerFindings.of(
+                ClusterRecoveryCheck.findings(
                     seen.filter("invariant"::equals).map(it -> new Sighting(it, "two leaders", 0)),
                     seen.filter("settling"::equals),
                     seen.filter("liveness"::equals)));

@@ -288,7 +288,8 @@ class RunTrustCheckTest {
             result.servers(),
             result.phases(),
             result.recovery(),
-            result.stopped());
+            result.stopped(),
+            /* innerFindings= */ List.of());
     return RunTrustCheck.check(other).runVerdict().reasons();
   }
 
