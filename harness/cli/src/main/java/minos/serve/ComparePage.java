@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.terminal.RunTable;
 import minos.schema.StoredJsonFormat;
@@ -35,7 +36,7 @@ final class ComparePage {
     writeTable(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));
     writeTable(markup, query, "Statistics", statisticsRows(a.get()), statisticsRows(b.get()));
     writeTable(markup, query, "Test", testSettingRows(a.get()), testSettingRows(b.get()));
-    return WebResponse.page(PageLayout.end(markup));
+    return WebResponse.page(Html.closePage(markup));
   }
 
   private static void writeTable(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.text.UrlPath;
 
@@ -139,6 +140,6 @@ final class FilesPage {
       }
     }
     markup.close();
-    return PageLayout.end(markup);
+    return Html.closePage(markup);
   }
 }

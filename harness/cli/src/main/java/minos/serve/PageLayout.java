@@ -33,10 +33,6 @@ final class PageLayout {
     return markup;
   }
 
-  static String end(MarkupWriter markup) {
-    return markup.close().close().document(); // closes body and html
-  }
-
   /** Writes a search form, which keeps the sort order. */
   static void writeSearchForm(MarkupWriter markup, String action, QueryString query) {
     markup.open("form", "class", "find", "action", action, "method", "get", "role", "search");

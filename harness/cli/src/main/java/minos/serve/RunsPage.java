@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.terminal.RunTable;
 import minos.results.runs.RunSummary;
@@ -48,7 +49,7 @@ final class RunsPage {
     writeHeadings(markup, query);
     shown.forEach(run -> writeRow(markup, run));
     markup.close().close().close(); // table, div and form
-    return PageLayout.end(markup);
+    return Html.closePage(markup);
   }
 
   private static void writeCounts(MarkupWriter markup, List<RunSummary> runs) {

@@ -9,13 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.runs.RunSummary;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.suite.CaseReport;
-import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
 import minos.suite.finding.TrackedFinding;
@@ -33,46 +33,13 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
    * One run of a suite.
    *
    * @param verdict empty if the run is not complete; the error if its file is unreadable
-   * @param groups the result of each group of cases that differ only in their seeds
+   * @param groups the cases that differ only in their seeds, by their title
    */
   record SuiteRun(
       String started,
       String verdict,
-      Map<String, GroupResult> groups,
+      Map<String, List<CaseReport>> groups,
       List<TrackedFinding> findings) {}
-
-  /**
-   * The result of one group of cases in one run of a suite.
-   *
-   * @param casesRun the number of cases that ran
-   * @param caseCount the total number of cases
-   */
-  record GroupResult(CaseReport worst, int casesRun, int caseCount) {
-    private static final List<CaseStatus> WORST_FIRST =
-        List.of(
-            CaseStatus.VIOLATION,
-            CaseStatus.MISSED,
-            CaseStatus.ERROR,
-            CaseStatus.UNKNOWN,
-            CaseStatus.QUARANTINED,
-            CaseStatus.PASSED,
-            CaseStatus.UNAVAILABLE,
-            CaseStatus.NOT_RUN);
-
-    static GroupResult of(CaseReport report) {
-      return new GroupResult(
-          report, report.status() == CaseStatus.NOT_RUN ? 0 : 1, /* caseCount= */ 1);
-    }
-
-    private GroupResult merge(GroupResult other) {
-      boolean isAtLeastAsBad =
-          WORST_FIRST.indexOf(worst.status()) <= WORST_FIRST.indexOf(other.worst.status());
-      return new GroupResult(
-          isAtLeastAsBad ? worst : other.worst,
-          casesRun + other.casesRun,
-          caseCount + other.caseCount);
-    }
-  }
 
   static SuiteResults of(Path results) throws IOException, FileAccessException {
     Map<String, List<SuiteRun>> suites = new TreeMap<>();
@@ -112,11 +79,11 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
   }
 
   private static SuiteRun toSuiteRun(SuiteReport report) {
-    Map<String, GroupResult> groups = new LinkedHashMap<>();
-    report
-        .cases()
-        .forEach(each ->
-            groups.merge(groupTitle(each.testCase()), GroupResult.of(each), GroupResult::merge));
+    Map<String, List<CaseReport>> groups =
+        report.cases().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> groupTitle(each.testCase()), LinkedHashMap::new, Collectors.toList()));
     String verdict = report.complete() ? report.verdict().label() : "";
     return new SuiteRun(
         report.started().toString(), verdict, groups, report.findingSummary().findings());

@@ -1,12 +1,14 @@
 package minos.serve;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
@@ -15,7 +17,6 @@ import minos.suite.finding.Night;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
 import minos.text.MinosCommandName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows each suite as tables: a row per finding or group of cases, a column per suite run. The CSS
@@ -23,6 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuitesPage {
   private static final int TIMESTAMP_CHARS = "2026-11-20 14:30".length();
+
+  private static final List<CaseStatus> WORST_FIRST =
+      List.of(
+          CaseStatus.VIOLATION,
+          CaseStatus.MISSED,
+          CaseStatus.ERROR,
+          CaseStatus.UNKNOWN,
+          CaseStatus.QUARANTINED,
+          CaseStatus.PASSED,
+          CaseStatus.UNAVAILABLE,
+          CaseStatus.NOT_RUN);
 
   private SuitesPage() {}
 
@@ -42,14 +54,12 @@ final class SuitesPage {
         Stream.of(CaseStatus.values())
             .map(status -> symbol(status) + " " + status.label().replace('-', ' '))
             .collect(Collectors.joining(", "));
-    markup.textTag(
-        "p",
+    Html.note(
+        markup,
         legend
             + ". The newest run is on the left. A group of several cases shows the worst result,"
-            + " and how many cases ran if some did not.",
-        "class",
-        "note");
-    return PageLayout.end(markup);
+            + " and how many cases ran if some did not.");
+    return Html.closePage(markup);
   }
 
   private static void writeSuite(
@@ -121,24 +131,25 @@ final class SuitesPage {
     runs.forEach(run -> groups.addAll(run.groups().keySet()));
     for (String group : groups) {
       markup.open("tr").textTag("td", group);
-      runs.forEach(run -> writeCell(markup, run.groups().get(group)));
+      runs.forEach(run -> writeCell(markup, run.groups().getOrDefault(group, List.of())));
       markup.close();
     }
     markup.close().close();
   }
 
-  private static void writeCell(MarkupWriter markup, SuiteResults.@Nullable GroupResult cell) {
+  private static void writeCell(MarkupWriter markup, List<CaseReport> cases) {
     markup.open("td");
-    if (cell != null) {
-      CaseReport worst = cell.worst();
-      boolean ranPartly = cell.casesRun() > 0 && cell.casesRun() < cell.caseCount();
-      String countSuffix =
-          ranPartly ? " %,d of %,d".formatted(cell.casesRun(), cell.caseCount()) : "";
+    if (!cases.isEmpty()) {
+      CaseReport worst =
+          Collections.min(cases, Comparator.comparingInt(it -> WORST_FIRST.indexOf(it.status())));
+      long casesRun = cases.stream().filter(it -> it.status() != CaseStatus.NOT_RUN).count();
+      boolean ranPartly = casesRun > 0 && casesRun < cases.size();
+      String countSuffix = ranPartly ? " %,d of %,d".formatted(casesRun, cases.size()) : "";
       String symbol = symbol(worst.status()) + countSuffix;
       String tooltip =
           worst.status().label()
               + countSuffix
-              + (cell.casesRun() <= 1 ? "" : " (the worst of " + cell.casesRun() + ")")
+              + (casesRun <= 1 ? "" : " (the worst of " + casesRun + ")")
               + (worst.reason().isEmpty() ? "" : ": " + worst.reason());
       String cssClass = "s " + worst.status().label();
       List<String> attributes =

@@ -1,6 +1,7 @@
 package minos.suite;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,27 +89,20 @@ public record CaseMatrix(
   private static List<Map<String, String>> product(Map<String, List<String>> options) {
     List<Map<String, String>> product = new ArrayList<>(List.of(Map.of()));
     // Expand the seed first, so that it varies slowest, but list it last in each combination.
-    for (Map.Entry<String, List<String>> option : withSeedFirst(options).entrySet()) {
+    List<String> names = new ArrayList<>(options.keySet());
+    names.sort(Comparator.comparing(name -> !name.equals(SuiteCase.SEED)));
+    for (String name : names) {
       List<Map<String, String>> extended = new ArrayList<>();
       for (Map<String, String> partial : product) {
-        for (String value : option.getValue()) {
+        for (String value : options.getOrDefault(name, List.of())) {
           Map<String, String> combination = new LinkedHashMap<>(partial);
-          combination.put(option.getKey(), value);
+          combination.put(name, value);
           extended.add(combination);
         }
       }
       product = extended;
     }
     return product.stream().map(CaseMatrix::withSeedLast).toList();
-  }
-
-  private static Map<String, List<String>> withSeedFirst(Map<String, List<String>> options) {
-    Map<String, List<String>> ordered = new LinkedHashMap<>();
-    if (options.containsKey(SuiteCase.SEED)) {
-      ordered.put(SuiteCase.SEED, options.getOrDefault(SuiteCase.SEED, List.of()));
-    }
-    ordered.putAll(options);
-    return ordered;
   }
 
   static Map<String, String> withSeedLast(Map<String, String> combination) {

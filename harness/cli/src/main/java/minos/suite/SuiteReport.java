@@ -181,9 +181,7 @@ public record SuiteReport(
   public SuiteReport withNotRunProblems() {
     List<String> all =
         Stream.concat(problems.stream(), notRunProblems().stream()).distinct().toList();
-    return complete && request.shard().isEmpty()
-        ? withResults(wallTime, complete, all, cases)
-        : this;
+    return complete && request.shard().isEmpty() ? withProblems(all) : this;
   }
 
   /** The cases that make the suite fail, in the order of the plan. */
@@ -206,7 +204,7 @@ public record SuiteReport(
   public Map<String, List<String>> notTested() {
     Map<String, List<String>> lines = new TreeMap<>();
     for (String store : stores()) {
-      List<NotTested> common = SuiteGaps.of(store, cases);
+      List<NotTested> common = commonGaps(store, cases);
       lines.put(
           store,
           Stream.concat(
@@ -250,5 +248,35 @@ public record SuiteReport(
   /** Formats the duration or the budget of a suite: {@code 19 min 50 s}. */
   public static String formatDuration(Duration time) {
     return String.format(Locale.ROOT, "%d min %02d s", time.toMinutes(), time.toSecondsPart());
+  }
+
+  /** What none of the cases of a store has tested. */
+  private static List<NotTested> commonGaps(String store, List<CaseReport> allCases) {
+    List<CaseReport> cases =
+        allCases.stream()
+            .filter(each -> each.testCase().store().equals(store))
+            .filter(each -> each.testCase().replay().isEmpty())
+            .toList();
+    List<CaseRunResult> passedRuns =
+        cases.stream()
+            .filter(each -> each.status() == CaseStatus.PASSED)
+            .flatMap(each -> each.lastAttempt().stream())
+            .filter(run -> run.ending() == CaseRunResult.Ending.VALID)
+            .toList();
+    List<CaseRunResult> failedRuns =
+        cases.stream()
+            .flatMap(each -> each.lastAttempt().stream())
+            .filter(run -> run.finding().isPresent())
+            .toList();
+    return NotTested.union(passedRuns.stream().map(CaseRunResult::notTested).toList()).stream()
+        .filter(gap -> !wasTestedByAny(passedRuns, gap))
+        // Failed runs count for faults: a fault that always breaks the store is in no passed run.
+        .filter(gap -> gap.kind() != NotTested.Kind.FAULTS || !wasTestedByAny(failedRuns, gap))
+        .toList();
+  }
+
+  /** Only a run that says so has tested a subject. A weak run may not even list it as a gap. */
+  private static boolean wasTestedByAny(List<CaseRunResult> runs, NotTested gap) {
+    return runs.stream().anyMatch(run -> run.metrics().tested().contains(gap.subject()));
   }
 }

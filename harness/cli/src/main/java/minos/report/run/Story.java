@@ -56,10 +56,6 @@ public record Story(
    *
    * @param eventsMax the maximum number of events; keeps the events nearest to the failure
    */
-  public static Story of(RunReport run, int eventsMax) {
-    return of(run.timeline(), eventsMax);
-  }
-
   public static Story of(Timeline timeline, int eventsMax) {
     Optional<Contradiction> contradiction = timeline.contradiction();
     if (contradiction.isEmpty() && timeline.failingSinceNanos().isEmpty()) {

@@ -265,7 +265,7 @@ public final class TerminalReport {
     if (run.outcome().cause().filter(Cause::clearsPowerLoss).isPresent()) {
       return List.of();
     }
-    List<String> notes = Story.of(run, EVENTS_MAX).powerLossNotes();
+    List<String> notes = Story.of(run.timeline(), EVENTS_MAX).powerLossNotes();
     Stream<String> overflowNote =
         notes.size() > POWER_LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
     return Stream.concat(notes.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), overflowNote)
@@ -276,7 +276,7 @@ public final class TerminalReport {
    * Lists events with the state of each node; empty if there are too few faults or too many nodes.
    */
   private static List<String> eventTable(RunReport run) {
-    Story story = Story.of(run, EVENTS_MAX);
+    Story story = Story.of(run.timeline(), EVENTS_MAX);
     // A contradiction with a single fault needs no table; the fault is just named.
     boolean needsTable =
         run.contradiction().isEmpty() ? story.hasFault() : story.hasSeveralFaults();
