@@ -2,14 +2,15 @@ package minos.results.runs;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,7 @@ final class RunCache {
 
   private static final String FILE = ".runs.tsv";
   private static final RecordComponent[] FIELDS = RunSummary.class.getRecordComponents();
+  private static final Constructor<?> CONSTRUCTOR = RunSummary.class.getConstructors()[0];
 
   private RunCache() {}
 
@@ -46,7 +48,7 @@ final class RunCache {
         summaries.put(summary.path(), summary);
       }
       return summaries;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException | ReflectiveOperationException e) {
       return new HashMap<>();
     }
   }
@@ -82,44 +84,25 @@ final class RunCache {
   /**
    * @throws IllegalArgumentException if the line is invalid
    */
-  private static RunSummary parseLine(String line) {
+  private static RunSummary parseLine(String line) throws ReflectiveOperationException {
     List<String> fields = List.of(line.split("\t", -1));
     if (fields.size() != FIELDS.length) {
       throw new IllegalArgumentException(fields.size() + " fields");
     }
 
-    Iterator<String> values = fields.iterator();
-    return new RunSummary(
-        /* path= */ values.next(),
-        /* modifiedMillis= */ Long.parseLong(values.next()),
-        /* started= */ values.next(),
-
-        /* system= */ values.next(),
-        /* workload= */ values.next(),
-        /* world= */ values.next(),
-        /* nodes= */ Integer.parseInt(values.next()),
-        /* faults= */ values.next(),
-        /* flaws= */ values.next(),
-        /* seed= */ Long.parseLong(values.next()),
-        /* version= */ values.next(),
-
-        /* verdict= */ values.next(),
-        /* firstReason= */ values.next(),
-        /* anomaly= */ values.next(),
-
-        /* ops= */ Long.parseLong(values.next()),
-        /* availability= */ doubleOrNull(values.next()),
-        /* p99Nanos= */ longOrNull(values.next()),
-        /* recoveryNanos= */ longOrNull(values.next()),
-        /* detectedNanos= */ longOrNull(values.next()),
-        /* checkMillis= */ Long.parseLong(values.next()));
+    Object[] values = new Object[FIELDS.length];
+    Arrays.setAll(values, i -> parseField(FIELDS[i].getType(), fields.get(i)));
+    return (RunSummary) CONSTRUCTOR.newInstance(values);
   }
 
-  private static @Nullable Double doubleOrNull(String text) {
-    return text.isEmpty() ? null : Double.valueOf(text);
-  }
-
-  private static @Nullable Long longOrNull(String text) {
-    return text.isEmpty() ? null : Long.valueOf(text);
+  private static @Nullable Object parseField(Class<?> type, String text) {
+    return switch (type.getSimpleName()) {
+      case "String" -> text;
+      case "int" -> Integer.valueOf(text);
+      case "long" -> Long.valueOf(text);
+      case "Long" -> text.isEmpty() ? null : Long.valueOf(text);
+      case "Double" -> text.isEmpty() ? null : Double.valueOf(text);
+      default -> throw new IllegalStateException("the cache cannot hold a " + type);
+    };
   }
 }

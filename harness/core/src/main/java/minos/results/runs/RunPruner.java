@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
@@ -17,22 +16,6 @@ import minos.results.RunFolder;
 public record RunPruner(Path results, Instant now) {
   /** A run without a verdict may still be active if it was written to within this time. */
   private static final Duration ACTIVE_WINDOW = Duration.ofMinutes(15);
-
-  private static final int UNKNOWN_VERDICT_RANK = 2;
-
-  /** The rank of each verdict; runs with the lowest rank are removed first. */
-  private static final Map<String, Integer> REMOVAL_ORDER =
-      Map.of(
-          "valid",
-          0,
-          RunSummary.UNFINISHED,
-          1,
-          "unknown",
-          UNKNOWN_VERDICT_RANK,
-          "invalid",
-          3,
-          RunSummary.UNREADABLE,
-          3);
 
   /**
    * The limits of a results folder; {@link Long#MAX_VALUE} for no limit.
@@ -84,12 +67,18 @@ public record RunPruner(Path results, Instant now) {
     return candidates.stream()
         .filter(run -> RunFolder.hasTimestampName(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
-        .sorted(
-            tooOldFirst
-                .thenComparing(
-                    run -> REMOVAL_ORDER.getOrDefault(run.verdict(), UNKNOWN_VERDICT_RANK))
-                .thenComparing(RunSummary::started))
+        .sorted(tooOldFirst.thenComparingInt(RunPruner::rank).thenComparing(RunSummary::started))
         .toList();
+  }
+
+  /** Runs with the lowest rank are removed first. */
+  private static int rank(RunSummary run) {
+    return switch (run.verdict()) {
+      case "valid" -> 0;
+      case RunSummary.UNFINISHED -> 1;
+      case "invalid", RunSummary.UNREADABLE -> 3;
+      default -> 2;
+    };
   }
 
   private boolean mayBeActive(RunSummary run) {

@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  * or a keyword to find in the summary. Values match as substrings, but {@code verdict}, {@code in}
  * and {@code seed} must match exactly. {@code since} takes a full or partial timestamp, such as
  * {@code 2026-11-20}.
- *
- * @param descending whether the largest values come first
  */
-public record RunQuery(List<String> terms, String sortField, boolean descending) {
+public record RunQuery(Predicate<RunSummary> filter, Comparator<RunSummary> order) {
   /** A field to sort by; runs without a value come last. */
   private record SortKey<T extends Comparable<T>>(
       String name, Function<RunSummary, ? extends @Nullable T> value) {
@@ -77,38 +75,28 @@ public record RunQuery(List<String> terms, String sortField, boolean descending)
    * @throws IllegalArgumentException with a one-line message if a field or the order is unknown
    */
   public static RunQuery parse(String text, String order) {
-    List<String> terms =
-        Stream.of(text.strip().split("\\s+", -1)).filter(term -> !term.isEmpty()).toList();
-    terms.forEach(RunQuery::requireKnownField);
-    String effectiveOrder = order.isEmpty() ? "-started" : order;
-    boolean descending = effectiveOrder.startsWith("-");
-    String sortField = descending ? effectiveOrder.substring(1) : effectiveOrder;
-    requireKnownSort(sortField);
-    return new RunQuery(terms, sortField, descending);
-  }
-
-  private static void requireKnownField(String term) {
-    Predicate<RunSummary> unused = parseTerm(term); // throws if the field is unknown
-  }
-
-  private static void requireKnownSort(String sortField) {
-    List<String> sorts = SORT_KEYS.stream().map(SortKey::name).toList();
-    if (!sorts.contains(sortField)) {
-      throw new IllegalArgumentException(
-          "cannot sort by '" + sortField + "'; use one of " + String.join(", ", sorts));
-    }
-  }
-
-  /**
-   * Returns the matching runs in the requested order; runs without a value in the sorted field come
-   * last.
-   */
-  public List<RunSummary> select(List<RunSummary> runs) {
     Predicate<RunSummary> matchesAll =
-        terms.stream().map(RunQuery::parseTerm).reduce(run -> true, Predicate::and);
-    SortKey<?> field =
-        SORT_KEYS.stream().filter(it -> it.name().equals(sortField)).findFirst().orElseThrow();
-    return runs.stream().filter(matchesAll).sorted(field.comparator(descending)).toList();
+        Stream.of(text.strip().split("\\s+", -1))
+            .filter(term -> !term.isEmpty())
+            .map(RunQuery::parseTerm)
+            .reduce(run -> true, Predicate::and);
+    return new RunQuery(matchesAll, parseOrder(order.isEmpty() ? "-started" : order));
+  }
+
+  private static Comparator<RunSummary> parseOrder(String order) {
+    boolean descending = order.startsWith("-");
+    String field = descending ? order.substring(1) : order;
+    List<String> names = SORT_KEYS.stream().map(SortKey::name).toList();
+    if (!names.contains(field)) {
+      throw new IllegalArgumentException(
+          "cannot sort by '" + field + "'; use one of " + String.join(", ", names));
+    }
+    return SORT_KEYS.get(names.indexOf(field)).comparator(descending);
+  }
+
+  /** Returns the matching runs in the requested order. */
+  public List<RunSummary> select(List<RunSummary> runs) {
+    return runs.stream().filter(filter).sorted(order).toList();
   }
 
   private static Predicate<RunSummary> parseTerm(String term) {
