@@ -74,17 +74,13 @@ public record CaseReport(
    * replay counts as unavailable: the finding stays open; see {@link SuiteReport#notRunProblems}.
    */
   private static CaseReport replayWithoutFinding(SuiteCase testCase, List<CaseRunResult> attempts) {
-    return countValid(attempts) > 0
-        ? new CaseReport(
-            testCase,
-            CaseStatus.PASSED,
-            "%d of %d runs were valid".formatted(countValid(attempts), attempts.size()),
-            attempts)
-        : new CaseReport(
-            testCase,
-            CaseStatus.UNAVAILABLE,
-            testCase.nameWithoutSeeds() + ": " + attempts.getLast().reason(),
-            attempts);
+    int valid = countValid(attempts);
+    if (valid > 0) {
+      String count = "%d of %d runs were valid".formatted(valid, attempts.size());
+      return new CaseReport(testCase, CaseStatus.PASSED, count, attempts);
+    }
+    String why = testCase.nameWithoutSeeds() + ": " + attempts.getLast().reason();
+    return new CaseReport(testCase, CaseStatus.UNAVAILABLE, why, attempts);
   }
 
   /** A copy with the status QUARANTINED if the case fails the suite; otherwise unchanged. */

@@ -31,24 +31,18 @@ public record Suite(
 
   /** A copy with the seeds for this {@code --night} number. Night 0 keeps the seeds in the file. */
   public Suite forNight(long night) {
-    return new Suite(
-        name,
-        scenarios,
-        matrices.stream().map(matrix -> matrix.forNight(night)).toList(),
-        budget,
-        requiredCases,
-        retries,
-        tolerance,
-        quarantine,
-        seedsFromCommit,
-        randomizesVariables);
+    return with(matrices.stream().map(matrix -> matrix.forNight(night)).toList(), requiredCases);
   }
 
   public Suite with(RequiredCases required) {
+    return with(matrices, required);
+  }
+
+  private Suite with(List<CaseMatrix> newMatrices, RequiredCases required) {
     return new Suite(
         name,
         scenarios,
-        matrices,
+        newMatrices,
         budget,
         required,
         retries,

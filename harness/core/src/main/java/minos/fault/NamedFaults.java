@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.Capability;
 import minos.fault.target.AutomaticTargetNodes;
@@ -307,26 +308,17 @@ public record NamedFaults(String name, List<Fault> faults) {
         return new FaultUnavailableException(name, reason.get());
       }
     }
-    String nodes = formatNodeCount(support.candidateCount(selectedFaults.getFirst()));
+    int nodes = support.candidateCount(selectedFaults.getFirst());
+    String advice =
+        IntStream.rangeClosed(1, SUGGESTED_NODES_MAX)
+            .filter(size -> selectedFaults.stream().anyMatch(it -> it.appliesToNodeCount(size)))
+            .mapToObj(size -> "use at least " + size + ", or drop it")
+            .findFirst()
+            .orElse(
+                "Minos never destroys the data of a majority, which no store survives; choose a"
+                    + " minority");
     return new IllegalArgumentException(
-        "fault %s has no effect on %s: %s".formatted(name, nodes, nodeCountAdvice(selectedFaults)));
-  }
-
-  private static String formatNodeCount(int nodes) {
-    return nodes == 1 ? "1 node" : nodes + " nodes";
-  }
-
-  private static String nodeCountAdvice(List<Fault> selectedFaults) {
-    int nodesNeeded = 1;
-    while (!anyAppliesToSize(selectedFaults, nodesNeeded) && nodesNeeded < SUGGESTED_NODES_MAX) {
-      nodesNeeded++;
-    }
-    return anyAppliesToSize(selectedFaults, nodesNeeded)
-        ? "use at least " + nodesNeeded + ", or drop it"
-        : "Minos never destroys the data of a majority, which no store survives; choose a minority";
-  }
-
-  private static boolean anyAppliesToSize(List<Fault> faults, int nodes) {
-    return faults.stream().anyMatch(fault -> fault.appliesToNodeCount(nodes));
+        "fault %s has no effect on %d %s: %s"
+            .formatted(name, nodes, nodes == 1 ? "node" : "nodes", advice));
   }
 }

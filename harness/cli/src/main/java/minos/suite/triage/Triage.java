@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
@@ -14,6 +15,7 @@ import minos.suite.SuiteReport;
 import minos.suite.finding.CaseSetup;
 import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingHistory;
+import minos.suite.finding.FindingHistory.Entry;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.FindingStatus;
 import minos.suite.finding.FindingSummary;
@@ -168,16 +170,10 @@ public final class Triage {
   }
 
   private TrackedFinding asNotTested(TrackedFinding known) {
-    return known.with(
-        known
-            .history()
-            .plus(
-                new FindingHistory.Entry(
-                    tonight,
-                    FindingStatus.KNOWN,
-                    FailureRate.NONE,
-                    FailureRate.NONE,
-                    /* risenUnder= */ Optional.empty())));
+    FailureRate none = FailureRate.NONE;
+    Entry night =
+        new Entry(tonight, FindingStatus.KNOWN, none, none, /* risenUnder= */ Optional.empty());
+    return known.with(known.history().plus(night));
   }
 
   /**
@@ -245,8 +241,12 @@ public final class Triage {
 
   /** The entry that accepts a finding, unless one of its failures is not accepted. */
   private Optional<Quarantine> findOwnQuarantine(List<CaseOccurrence> failures) {
-    List<Quarantine> entries =
-        failures.stream().flatMap(it -> matcher.quarantineOf(it.occurrence()).stream()).toList();
+    return firstIfAllAreCovered(failures, it -> matcher.quarantineOf(it.occurrence()));
+  }
+
+  private static Optional<Quarantine> firstIfAllAreCovered(
+      List<CaseOccurrence> failures, Function<CaseOccurrence, Optional<Quarantine>> entryOf) {
+    List<Quarantine> entries = failures.stream().flatMap(it -> entryOf.apply(it).stream()).toList();
     return entries.stream().findFirst().filter(any -> entries.size() == failures.size());
   }
 
@@ -261,30 +261,16 @@ public final class Triage {
     FailureRate inCases = runs.caseRate(finding);
     int inOtherScenarios = failures.size() - failedReplays - inCases.failed();
     FailureRate regular = inCases.plus(new FailureRate(inOtherScenarios, inOtherScenarios));
+    Optional<String> risenUnder = matcher.risenUnder(finding.key()).map(Quarantine::description);
     return finding.with(
-        finding
-            .history()
-            .plus(
-                new FindingHistory.Entry(
-                    tonight,
-                    status,
-                    regular,
-                    replays,
-                    matcher.risenUnder(finding.key()).map(Quarantine::description))));
+        finding.history().plus(new Entry(tonight, status, regular, replays, risenUnder)));
   }
 
   /** If every failure is in a quarantined case, returns the first case's quarantine entry. */
-  private Optional<Quarantine> findCaseQuarantine(List<CaseOccurrence> matchingFailures) {
-    List<Quarantine> entries =
-        matchingFailures.stream()
-            .flatMap(it ->
-                CaseReport.quarantineOf(
-                    it.testCase(), report.findingSummary().quarantine(), tonight.date())
-                    .stream())
-            .toList();
-    return entries.size() == matchingFailures.size()
-        ? entries.stream().findFirst()
-        : Optional.empty();
+  private Optional<Quarantine> findCaseQuarantine(List<CaseOccurrence> failures) {
+    List<Quarantine> entries = report.findingSummary().quarantine();
+    return firstIfAllAreCovered(
+        failures, it -> CaseReport.quarantineOf(it.testCase(), entries, tonight.date()));
   }
 
   private Stream<String> warnings(TrackedFinding finding) {

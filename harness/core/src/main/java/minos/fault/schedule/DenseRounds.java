@@ -105,8 +105,7 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
         .distinct()
         .<RoundStep>flatMap(family ->
             Stream.of(
-                new RoundStep.Perform(
-                    new FaultAction.Heal(family), /* awaited= */ true, /* deferrable= */ false),
+                new RoundStep.Perform(new FaultAction.Heal(family)),
                 new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.RECOVERY)))
         .toList();
   }

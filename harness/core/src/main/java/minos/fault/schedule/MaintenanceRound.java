@@ -104,9 +104,8 @@ record MaintenanceRound(DenseTargets targets, RoundBuilder steps) {
     RoundStep customHeal =
         steps.inject(
             customFault,
-            new RoundStep.Inject(
-                (view, electionNanos) -> Fault.onNodes(customFault, List.of(node)),
-                /* awaited= */ false));
+            /* isAwaited= */ false,
+            (view, electionNanos) -> Fault.onNodes(customFault, List.of(node)));
     boolean usesSyscallFault = hasSyscallFaults() && (!steps.has(KILL) || steps.percentChance(75));
     steps.sleepUpToMillis(usesSyscallFault ? 50 : 300);
     RoundStep restart = steps.inject(usesSyscallFault ? AT_CALL : KILL, List.of(node));

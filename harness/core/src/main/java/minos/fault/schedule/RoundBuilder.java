@@ -96,23 +96,20 @@ final class RoundBuilder {
     Seed faultSeed = nextSeed();
     return inject(
         type,
-        new RoundStep.Inject(
-            (view, electionNanos) -> chooseTarget.apply(targets.withView(view, faultSeed), type),
-            /* awaited= */ true));
+        /* isAwaited= */ true,
+        (view, electionNanos) -> chooseTarget.apply(targets.withView(view, faultSeed), type));
   }
 
-  RoundStep inject(FaultType type, RoundStep.Inject step) {
+  /** Adds a fault that depends on the election time; see {@link RoundStep.Inject}. */
+  RoundStep inject(FaultType type, boolean isAwaited, BiFunction<StoreView, Long, Fault> factory) {
     // If the previous step heals a fault, let the resulting restart or heal event trigger this one.
     if (!steps.isEmpty() && steps.getLast() instanceof RoundStep.Perform heal) {
       await(healsFamily(heal, Family.KILL) ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
     }
-    steps.add(step);
+    steps.add(new RoundStep.Inject(factory, isAwaited));
     injectedTypes.add(type);
     long faultNumber = faultsBefore + (long) injectedTypes.size();
-    return new RoundStep.Perform(
-        new FaultAction.Heal(type.family(), OptionalLong.of(faultNumber)),
-        /* awaited= */ true,
-        /* deferrable= */ false);
+    return new RoundStep.Perform(new FaultAction.Heal(type.family(), OptionalLong.of(faultNumber)));
   }
 
   /** Delays all packets by a fraction of the election time, and returns the step that heals it. */
@@ -120,10 +117,9 @@ final class RoundBuilder {
     Seed faultSeed = nextSeed();
     return inject(
         type,
-        new RoundStep.Inject(
-            (view, electionNanos) ->
-                targets.withView(view, faultSeed).delayPackets(type, electionNanos),
-            /* awaited= */ true));
+        /* isAwaited= */ true,
+        (view, electionNanos) ->
+            targets.withView(view, faultSeed).delayPackets(type, electionNanos));
   }
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
@@ -134,9 +130,7 @@ final class RoundBuilder {
   RoundStep injectAtSyscall(FaultType type, String node, CallPoint point) {
     Fault fault = changing(type, node, new NodeChange.AtCall(point));
     RoundStep heal =
-        inject(
-            type,
-            new RoundStep.Inject((view, electionNanos) -> fault, /* awaited= */ !fault.isArmed()));
+        inject(type, /* isAwaited= */ !fault.isArmed(), (view, electionNanos) -> fault);
     if (fault.isArmed()) {
       steps.add(new RoundStep.Sleep(ARMING_NANOS));
     }

@@ -49,13 +49,17 @@ record RoundPosition(
   }
 
   RoundPosition withSteps(List<RoundStep> newSteps) {
+    return before(newSteps, trigger);
+  }
+
+  private RoundPosition before(List<RoundStep> steps, Optional<FaultTrigger> event) {
     return new RoundPosition(
-        newSteps,
+        steps,
         /* stepStartNanos= */ OptionalLong.empty(),
         lastActionNanos,
         /* awaitsAction= */ false,
         nanosSpentInActions,
-        trigger);
+        event);
   }
 
   RoundPosition withCurrentStep(RoundStep step) {
@@ -92,13 +96,7 @@ record RoundPosition(
   }
 
   RoundPosition afterWait(Optional<FaultTrigger> event) {
-    return new RoundPosition(
-        laterSteps(),
-        /* stepStartNanos= */ OptionalLong.empty(),
-        lastActionNanos,
-        /* awaitsAction= */ false,
-        nanosSpentInActions,
-        event);
+    return before(laterSteps(), event);
   }
 
   RoundPosition afterAction(long nanos, boolean isAwaited) {

@@ -3,6 +3,7 @@ package minos.fault.schedule;
 import java.util.List;
 import java.util.Optional;
 import minos.cluster.StoreEvent;
+import minos.fault.Fault;
 import minos.fault.FaultTrigger;
 import minos.model.Next;
 
@@ -75,15 +76,15 @@ record RoundSchedule(
       case RoundStep.Sleep(long durationNanos) -> waitUntil(stepStart + durationNanos, nanos);
       case RoundStep.WaitUntil(long time) ->
           waitUntil(time + position.nanosSpentInActions(), nanos);
-      case RoundStep.Inject(var faultFactory, boolean awaited) ->
-          begin(
-              new RoundStep.Perform(
-                  new FaultAction.Inject(
-                      faultFactory.apply(view, electionNanos), position.trigger()),
-                  awaited,
-                  /* deferrable= */ false),
-              nanos);
-      case RoundStep.Perform step -> begin(step, nanos);
+      case RoundStep.Inject(var faultFactory, boolean awaited) -> {
+        Fault fault = faultFactory.apply(view, electionNanos);
+        yield begin(
+            new FaultAction.Inject(fault, position.trigger()),
+            awaited,
+            /* deferrable= */ false,
+            nanos);
+      }
+      case RoundStep.Perform step -> begin(step.action(), step.awaited(), step.deferrable(), nanos);
     };
   }
 
@@ -146,12 +147,9 @@ record RoundSchedule(
     return new RoundSchedule(rounds, newEstimate, position.afterWait(trigger), view).next(nanos);
   }
 
-  private Next begin(RoundStep.Perform step, long nanos) {
+  private Next begin(FaultAction action, boolean awaited, boolean deferrable, long nanos) {
     return new Next.Begin(
-        step.action(),
-        step.awaited(),
-        step.deferrable(),
-        withPosition(position.afterAction(nanos, step.awaited())));
+        action, awaited, deferrable, withPosition(position.afterAction(nanos, awaited)));
   }
 
   private RoundSchedule withPosition(RoundPosition newPosition) {

@@ -66,5 +66,10 @@ sealed interface RoundStep {
    * @param awaited whether the next step waits until the action completes
    * @param deferrable whether it may be delayed until clients have observed earlier faults
    */
-  record Perform(FaultAction action, boolean awaited, boolean deferrable) implements RoundStep {}
+  record Perform(FaultAction action, boolean awaited, boolean deferrable) implements RoundStep {
+    /** An awaited action within a round, whose timing matters. */
+    Perform(FaultAction action) {
+      this(action, /* awaited= */ true, /* deferrable= */ false);
+    }
+  }
 }

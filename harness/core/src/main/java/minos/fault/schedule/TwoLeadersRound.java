@@ -51,11 +51,7 @@ record TwoLeadersRound(DenseTargets targets, RoundBuilder steps) {
     RoundStep heal = steps.inject(PARTITION, (now, type) -> targets.cutLeaderOutbound(type));
     steps.waitElectionTimes(1.5);
     steps.add(heal);
-    steps.add(
-        new RoundStep.Perform(
-            new FaultAction.Heal(Fault.Family.PACKETS),
-            /* awaited= */ true,
-            /* deferrable= */ false));
+    steps.add(new RoundStep.Perform(new FaultAction.Heal(Fault.Family.PACKETS)));
     return steps.finish();
   }
 
@@ -91,9 +87,7 @@ record TwoLeadersRound(DenseTargets targets, RoundBuilder steps) {
     FaultType type = steps.draw(DELAY);
     return steps.inject(
         type,
-        new RoundStep.Inject(
-            (view, electionNanos) ->
-                targets.delayLeader(type, (long) (electionTimes * electionNanos)),
-            /* awaited= */ true));
+        /* isAwaited= */ true,
+        (view, electionNanos) -> targets.delayLeader(type, (long) (electionTimes * electionNanos)));
   }
 }

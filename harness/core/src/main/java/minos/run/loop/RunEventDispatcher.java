@@ -4,20 +4,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Cluster;
+import minos.cluster.Node;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.fault.FaultRecord;
 import minos.fault.Situation;
+import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.StoreView;
-import minos.run.FaultPlan;
+import minos.run.RunPlan;
 import minos.run.ballast.BallastLoad;
 import minos.sighting.SightingLog;
+import minos.time.Time;
 
 /**
  * Forwards faults and store events to the components that react to them. Used on the run's event
  * loop.
  */
 final class RunEventDispatcher {
+  private static final String NO_NODE = "";
+
+  private final RunPlan plan;
+  private final Cluster cluster;
   private final HistoryRecorder recorder;
   private final LeaderRecorder leaders;
   private final Optional<ClientRouter> router;
@@ -26,28 +33,32 @@ final class RunEventDispatcher {
   private final Optional<Rereads> rereads;
 
   private final SituationCounter situations;
-  private final SteadyLeaderTracker steadyLeader;
+
   private final boolean reactsToStore;
   private final List<String> nodes;
   private final Optional<SightingLog> sightings;
   private Optional<BallastLoad> ballast = Optional.empty();
   private Optional<String> cutOffLeader = Optional.empty();
+  private String steadyNode = NO_NODE;
+  private long lastFaultChangeNanos;
 
   RunEventDispatcher(
-      FaultPlan plan,
+      RunPlan plan,
       Cluster cluster,
       HistoryRecorder recorder,
       LeaderRecorder leaders,
       Optional<ClientRouter> router,
       Optional<Rereads> rereads) {
+    this.plan = plan;
+    this.cluster = cluster;
     this.recorder = recorder;
     this.leaders = leaders;
     this.router = router;
     this.rereads = rereads;
     this.nodes = cluster.roles().mainRole().nodes();
-    this.situations = new SituationCounter(nodes, plan.storeMemory());
-    this.steadyLeader = new SteadyLeaderTracker(cluster);
-    this.reactsToStore = plan.schedule().reactsToStore();
+    this.situations = new SituationCounter(nodes, plan.faults().storeMemory());
+
+    this.reactsToStore = plan.faults().schedule().reactsToStore();
     this.sightings = cluster.sightingLog();
   }
 
@@ -67,6 +78,41 @@ final class RunEventDispatcher {
     }
   }
 
+  /**
+   * Starts the ballast halfway through the load, unless it {@link #startsBallastAtOnce}. Ballast
+   * provokes snapshots, so the first half is left for testing catch-up from the log.
+   */
+  void startBallast(BallastLoad load, Time time) {
+    StoreEvents events = recorder.observer().events();
+    events.listen(event -> {
+      if (event == StoreEvent.Kind.LEADER) {
+        leaders.lastLeader().ifPresent(load::onLeaderElected);
+      } else if (event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART) {
+        load.onHealed();
+      }
+    });
+    Runnable announceBallast =
+        () ->
+            events.add(
+                new StoreEvent(StoreEvent.Kind.BALLAST, /* node= */ ""),
+                recorder.nanosSinceStart());
+    time.after(
+        startsBallastAtOnce() ? 0 : plan.loadDuration().toNanos() / 2,
+        () -> load.start(announceBallast));
+  }
+
+  /**
+   * Runs with a single node or a repeating fault script start ballast at once. So do 75% of the
+   * runs of a store with slow failover, since such runs have time for only a few rounds of faults.
+   */
+  private boolean startsBallastAtOnce() {
+    long failoverNanos = cluster.takeover().toNanos();
+    boolean hasSlowFailover = failoverNanos >= StoreView.SLOW_FAILOVER_NANOS;
+    return cluster.nodes().size() == 1
+        || plan.faults().script().filter(FaultScript::repeats).isPresent()
+        || (hasSlowFailover && plan.background().seed().child("start").below(4) > 0);
+  }
+
   /** Called with all faults whenever a fault begins or ends. */
   void onFaultsChanged(List<FaultRecord> faults) {
     router.ifPresent(ClientRouter::probeAllNodes);
@@ -74,7 +120,8 @@ final class RunEventDispatcher {
     ballast.ifPresent(load -> reportCutOffLeader(faults, load));
     if (reactsToStore) {
       situations.onFaultsChanged(faults, recorder.nanosSinceStart());
-      steadyLeader.onFault(recorder.nanosSinceStart());
+      lastFaultChangeNanos = recorder.nanosSinceStart();
+      markSteady(NO_NODE);
     }
   }
 
@@ -102,8 +149,9 @@ final class RunEventDispatcher {
   private void onEvent(StoreEvent.Kind kind) {
     StoreView.SeenEvent event = recorder.observer().events().latestOf(kind);
     situations.onEvent(kind, event);
-    if (kind == StoreEvent.Kind.WRITE) {
-      steadyLeader.onWrite(event, leaders.lastLeader());
+    if (kind == StoreEvent.Kind.WRITE && event.beganNanos() > lastFaultChangeNanos) {
+      // If the store reports no leader, take the node that acknowledged the write.
+      markSteady(leaders.lastLeader().orElse(event.node()));
     }
   }
 
@@ -120,37 +168,11 @@ final class RunEventDispatcher {
    * begins or ends. This distinguishes them from the rarer system calls of an election, catch-up or
    * recovery. See {@link minos.cluster.SystemCalls#setSteadyLeader}.
    */
-  private static final class SteadyLeaderTracker {
-    private static final String NO_NODE = "";
-
-    private final Cluster cluster;
-    private String steadyNode = NO_NODE;
-    private long lastFaultChangeNanos;
-
-    SteadyLeaderTracker(Cluster cluster) {
-      this.cluster = cluster;
-    }
-
-    void onFault(long nanos) {
-      lastFaultChangeNanos = nanos;
-      markSteady(NO_NODE);
-    }
-
-    /** Marks the leader or, if the store reports none, the node that acknowledged the write. */
-    void onWrite(StoreView.SeenEvent write, Optional<String> leader) {
-      if (write.beganNanos() > lastFaultChangeNanos) {
-        markSteady(leader.orElse(write.node()));
-      }
-    }
-
-    private void markSteady(String name) {
-      if (!name.equals(steadyNode)) {
-        steadyNode = name;
-        cluster
-            .nodes()
-            .forEach(node ->
-                SystemCalls.of(node)
-                    .ifPresent(calls -> calls.setSteadyLeader(node.name().equals(name))));
+  private void markSteady(String name) {
+    if (!name.equals(steadyNode)) {
+      steadyNode = name;
+      for (Node node : cluster.nodes()) {
+        SystemCalls.of(node).ifPresent(calls -> calls.setSteadyLeader(node.name().equals(name)));
       }
     }
   }

@@ -55,7 +55,6 @@ public final class Runner {
   private final LeaderRecorder leaders;
   private final ServerObserver servers;
 
-  private final BallastStarter ballastStarter;
   private final Optional<BallastLoad> ballast;
   private final ReplicaComparison replicas;
   private final Ticks ticks = new Ticks();
@@ -123,14 +122,12 @@ public final class Runner {
     var unrecordedClients =
         new UnrecordedClient.Factory(cluster, time, plan.timeouts().opTimeout())
             .skipIndices(BallastProbe.OPERATIONS_MAX);
-    this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
-    this.ballast = ballastStarter.create(unrecordedClients);
+    this.ballast = createBallast(unrecordedClients);
     this.replicas =
         new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), unrecordedClients);
     LoadSurges surges = new LoadSurges(load, plan.clients().surgeFactor(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
-    this.dispatcher =
-        new RunEventDispatcher(plan.faults(), cluster, recorder, leaders, router, rereads);
+    this.dispatcher = new RunEventDispatcher(plan, cluster, recorder, leaders, router, rereads);
     Runnable onFaultChange =
         () -> {
           dispatcher.onFaultsChanged(nemesis.records());
@@ -144,6 +141,14 @@ public final class Runner {
     this.steps = new RunSteps(time, this::afterTask, recorder::nanosSinceStart, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
     dispatcher.watch(processes.clientReserve(), ballast);
+  }
+
+  /** Empty if the run has no ballast (background writes). */
+  private Optional<BallastLoad> createBallast(UnrecordedClient.Factory clients) {
+    var context = new BallastLoad.LoadContext(plan.background(), nodes, clients, time, this::nanos);
+    return plan.background().ballast().valueBytes().isPresent()
+        ? Optional.of(new BallastLoad(context))
+        : Optional.empty();
   }
 
   /**
@@ -259,7 +264,7 @@ public final class Runner {
 
   private void startLoad() {
     load.start();
-    ballast.ifPresent(it -> ballastStarter.start(it, leaders));
+    ballast.ifPresent(it -> dispatcher.startBallast(it, time));
     nemesisProcess.advance();
     servers.sampleResources();
     tick();

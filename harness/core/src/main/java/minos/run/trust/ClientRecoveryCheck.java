@@ -48,16 +48,12 @@ public record ClientRecoveryCheck(
    * unavailable. It is a violation if the user required recovery. If the cause may lie elsewhere,
    * the verdict is only unknown.
    */
-  static Outcome addTo(Outcome outcome, RunResult result) {
-    return of(result).addTo(outcome);
-  }
-
-  private Outcome addTo(Outcome outcome) {
+  Outcome addTo(Outcome outcome) {
     List<String> reasons = reasons();
     if (reasons.isEmpty()) {
       return outcome;
     }
-    boolean isViolation = recovery.isRequired() && relevantOverload(result).isEmpty();
+    boolean isViolation = recovery.isRequired() && relevantOverload().isEmpty();
     // If all servers have crashed, reports name the crash, which is the root cause.
     boolean isExplainedByCrashes = !isViolation && haveAllCrashed();
     if (!isStoreToBlame() || isExplainedByCrashes) {
@@ -79,16 +75,16 @@ public record ClientRecoveryCheck(
     return outcome.withFindings(List.of(hang));
   }
 
-  private static ClientRecoveryCheck of(RunResult result) {
-    return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads());
+  ClientRecoveryCheck(RunResult result) {
+    this(result, result.recovery(), result.recovery().reads());
   }
 
   /** The machine's overload; empty if there was none, or too little to explain the store's hang. */
-  static Optional<RunResult.Overload> relevantOverload(RunResult result) {
+  Optional<RunResult.Overload> relevantOverload() {
     // A slow store has little time to spare, so any stall may explain its late recovery.
     boolean hasSlowFailover = result.servers().failoverNanos() >= StoreView.SLOW_FAILOVER_NANOS;
     Optional<RunResult.Overload> overload = result.servers().overload();
-    if (hasSlowFailover || !of(result).isStoreOrNodeHung()) {
+    if (hasSlowFailover || !isStoreOrNodeHung()) {
       return overload;
     }
     long stallNanosMin = result.recovery().limitNanos() / HANG_TO_STALL_RATIO;

@@ -101,8 +101,9 @@ public final class RunTrustCheck {
             || !outcome.findings().isEmpty()
             || faultCheck.hasIneffectiveKind()
             || noSuccessReasons(result).findAny().isPresent();
-    outcome = ClientRecoveryCheck.addTo(outcome, result);
-    Optional<RunResult.Overload> overload = ClientRecoveryCheck.relevantOverload(result);
+    ClientRecoveryCheck recovery = new ClientRecoveryCheck(result);
+    outcome = recovery.addTo(outcome);
+    Optional<RunResult.Overload> overload = recovery.relevantOverload();
     if (outcome.validity() == Validity.VALID || hasCauseOtherThanOverload || overload.isEmpty()) {
       return outcome;
     }
@@ -133,21 +134,17 @@ public final class RunTrustCheck {
     // The rank says whether a doubt is a cause or a consequence of others. The lack of an
     // acknowledged write is a cause, since no fault can be observed without one.
     Doubt.Rank rank = hasNoAckedWrite(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
-    List<Doubt> doubts =
-        new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, noSuccessReasons(result).toList()));
-    if (doubts.isEmpty() && endedBeforeFirstWrite(result)) {
-      doubts.addAll(
-          Doubt.of(
-              RunCheck.PROGRESS,
-              rank,
-              List.of(
-                  "The clients did not get to their first change; use a longer --time, or a higher"
-                      + " --concurrency.")));
+    List<String> noSuccess = noSuccessReasons(result).toList();
+    if (noSuccess.isEmpty() && endedBeforeFirstWrite(result)) {
+      noSuccess =
+          List.of(
+              "The clients did not get to their first change; use a longer --time, or a higher"
+                  + " --concurrency.");
     }
-    doubts.addAll(
-        Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeOutages(result).toList()));
-    doubts.addAll(
-        Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeRefusals(result).toList()));
+    List<String> consequences =
+        Stream.concat(describeOutages(result), describeRefusals(result)).toList();
+    List<Doubt> doubts = new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, noSuccess));
+    doubts.addAll(Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, consequences));
     return doubts;
   }
 
