@@ -65,7 +65,6 @@
     <groovy.version>5.1.3</groovy.version>
     <grpc.version>1.84.0</grpc.version>
     <h2.version>2.5.252</h2.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpcore.version>5.4.4</httpcore.version>
     <jna.version>5.19.1</jna.version>
     <jackson.version>2.23.0</jackson.version>
@@ -261,11 +260,6 @@
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
         <version>${jna.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

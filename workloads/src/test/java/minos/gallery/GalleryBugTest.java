@@ -60,7 +60,6 @@ class GalleryBugTest {
   }
 
   private static ObservedViolation found(String workload, Set<String> anomalies, String fault) {
-    return new ObservedViolation(
-        workload, anomalies, List.of("n1 died: BUG: revision 3"), Set.of(fault));
+    return new ObservedViolation(workload, anomalies, Set.of(fault));
   }
 }

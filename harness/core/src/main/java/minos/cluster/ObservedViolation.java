@@ -1,6 +1,5 @@
 package minos.cluster;
 
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -9,8 +8,6 @@ import java.util.Set;
  * @param workload name of the workload
  * @param anomalies the history's anomalies, such as {@code stale read}; if it has none, the run's
  *     other findings
- * @param reasons the reasons for the verdict, as sentences
  * @param faults kinds of faults that took effect
  */
-public record ObservedViolation(
-    String workload, Set<String> anomalies, List<String> reasons, Set<String> faults) {}
+public record ObservedViolation(String workload, Set<String> anomalies, Set<String> faults) {}

@@ -168,9 +168,7 @@ final class CheckPhase {
     String workload = request.test().clients().workload();
     return request
         .system()
-        .explain(
-            new ObservedViolation(
-                workload, outcome.anomalies(), outcome.verdict().reasons(), injectedFaults));
+        .explain(new ObservedViolation(workload, outcome.anomalies(), injectedFaults));
   }
 
   /** Runs a simulation again with the same seed, to check that it yields the same history. */

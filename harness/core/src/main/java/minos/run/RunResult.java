@@ -9,7 +9,6 @@ import minos.cluster.ServerExit;
 import minos.fault.FaultRecord;
 import minos.generate.Generator.Invocation;
 import minos.outcome.Finding;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +35,11 @@ public record RunResult(
    *
    * @param counts client operations by f, the operation's function, such as {@code read}
    * @param errors the first error of each f, if any
-   * @param latencies the latencies of successful operations by f, in nanoseconds
    * @param coverage what the clients tested, and what they did not
    */
   public record Operations(
-      Map<String, Counts> counts,
-      Map<String, String> errors,
-      Map<String, Histogram> latencies,
-      Coverage coverage) {
+      Map<String, Counts> counts, Map<String, String> errors, Coverage coverage) {
+
     public boolean hasSucceeded(String f) {
       Counts operationCounts = counts.get(f);
       return operationCounts != null && operationCounts.ok() > 0;

@@ -19,7 +19,6 @@ import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
 import minos.sighting.SightingLog;
 import minos.time.Time;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * operations of a run may not fit in memory.
  */
 final class HistoryRecorder implements Nemesis.LoadProgress {
-  private static final int LATENCY_SIGNIFICANT_DIGITS = 3;
 
   private final Time time;
   private final long startNanos;
@@ -116,7 +114,6 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
           answeringNode,
           new Coverage.Successes(/* reads= */ isWrite ? 0 : 1, /* changes= */ isWrite ? 1 : 0),
           Coverage.Successes::plus);
-      tally.latency.recordValue(op.time() - invocation.time());
     }
   }
 
@@ -160,12 +157,10 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   RunResult.Operations operationStats(Coverage coverage) {
-    var stats =
-        new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
+    var stats = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), coverage);
     talliesByOperationName.forEach((f, tally) -> {
       stats.counts().put(f, tally.counts());
       tally.firstError.ifPresent(error -> stats.errors().put(f, error));
-      stats.latencies().put(f, tally.latency);
     });
     return stats;
   }
@@ -223,7 +218,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   private static final class Tally {
-    private final Histogram latency = new Histogram(LATENCY_SIGNIFICANT_DIGITS);
+
     private long invoked;
     private long ok;
     private long fail;

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
 import minos.check.Counts;
@@ -19,6 +18,7 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
+import minos.model.Next;
 import minos.run.MapSystem.Vice;
 import minos.run.RunResult;
 import minos.run.RunResult.Phase;
@@ -334,14 +334,6 @@ class RunnerTest {
         runs.statuses.stream().anyMatch(status -> status.faults().equals(List.of("kill-leader"))));
     long ended = runs.statuses.get(1).opsLastSecond();
     assertTrue(ended > 70 && ended < 130, () -> ended + " in a second");
-  }
-
-  @Test
-  void measures_the_latency_of_what_was_ok() {
-    RunResult result = runs.run();
-
-    long worst = Objects.requireNonNull(result.operations().latencies().get("read")).getMaxValue();
-    assertTrue(worst > 1_000_000 && worst <= 2_010_000, () -> "worst read took " + worst + " ns");
   }
 
   private Set<Op.Type> typesOf(String f) {

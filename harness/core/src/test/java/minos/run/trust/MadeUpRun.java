@@ -170,7 +170,7 @@ final class MadeUpRun {
             readBack,
             background);
     return new RunResult(
-        new RunResult.Operations(counts, Map.of(), Map.of(), coverage),
+        new RunResult.Operations(counts, Map.of(), coverage),
         faultPlan(),
         faults,
         new RunResult.Servers(
