@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * @param isAfterCall whether the fault strikes after the call, not before it
  * @param holdMillis how long the calling thread is blocked while other threads run
  */
-@SuppressWarnings("InlineMeSuggester")
 public record CallPoint(
     String kind, boolean isAfterCall, long holdMillis, Action action, Timing timing) {
   public static final String ANY_KIND_PREFIX = "any call by ";

@@ -11,7 +11,6 @@ import minos.text.Labelled;
  * @param servesClients whether clients talk to these nodes
  * @param hasLeader whether Minos can detect their leader
  */
-@SuppressWarnings("InlineMeSuggester")
 public record NodeRole(
     String name, List<String> nodes, Use use, boolean servesClients, boolean hasLeader) {
   /** What a run does with the nodes. */

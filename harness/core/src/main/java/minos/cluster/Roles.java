@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The kinds of nodes in a cluster, such as db and proxy. Nodes are numbered across all roles. */
-@SuppressWarnings("InlineMeSuggester")
 public record Roles(List<NodeRole> all) {
   /** Placeholder for a store without roles, until its nodes are known. */
   public static final Roles NONE = new Roles(List.of());

@@ -8,7 +8,6 @@ import java.util.Map;
  * @param variables values by name, as in {@code --var sync=never}
  * @param nodeCounts node counts by role; the key "" means the first client-facing role
  */
-@SuppressWarnings("InlineMeSuggester")
 public record StoreChoices(Map<String, String> variables, Map<String, Integer> nodeCounts) {
   public static final StoreChoices NONE = new StoreChoices(Map.of(), Map.of());
 }

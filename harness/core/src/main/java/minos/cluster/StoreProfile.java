@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param weakReadGuarantee the store's read guarantee; empty if reads are linearizable
  * @param survivesEmptyDisk whether the store promises that a node may rejoin without its files
  */
-@SuppressWarnings("InlineMeSuggester")
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,
     LogLineRules logLineRules,

@@ -20,7 +20,7 @@ import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.FaultTarget;
 import minos.fault.target.PartitionShape;
 import minos.fault.target.RolePair;
-import minos.fault.target.RolePartitions;
+import minos.fault.target.TargetChooser;
 import minos.text.ClosestMatch;
 
 /**
@@ -148,7 +148,7 @@ public record FaultSupport(
     boolean isolatesOne =
         fault.role().isPresent()
             && fault.target() instanceof PartitionShape shape
-            && RolePartitions.isolatesOneNode(shape)
+            && TargetChooser.isolatesOneNode(shape)
             && variants.roles().nodes(NodeRole::isFaultTarget).size() > 1;
     return (fault.appliesToNodeCount(candidateCount(fault)) || isolatesOne)
         && whyUnsupported(fault).isEmpty();

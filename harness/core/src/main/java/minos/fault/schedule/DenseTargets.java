@@ -21,7 +21,7 @@ import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.NamedPartitionShape;
 import minos.fault.target.PartitionShape;
-import minos.fault.target.RolePartitions;
+import minos.fault.target.TargetChooser;
 import minos.generate.Seed;
 
 /**
@@ -248,7 +248,7 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
     Grudge grudge =
         PartitionShape.separateGroups(
             side,
-            RolePartitions.partitionableNodes(roles).stream()
+            TargetChooser.partitionableNodes(roles).stream()
                 .filter(node -> !side.contains(node))
                 .toList());
     return partition(

@@ -1,13 +1,22 @@
 package minos.fault.schedule;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
+import minos.fault.FaultValue;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.FaultSchedule.Step;
+import minos.fault.schedule.KnownSequences.MajorityShift;
 import minos.fault.schedule.TimedRounds.Round;
+import minos.fault.target.AutomaticTargetNodes;
+import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**
@@ -161,5 +170,131 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
 
   Round drawRound(int number, List<String> nodes, Seed seed) {
     return sequences.get(number % sequences.size()).source().drawRound(nodes, pace, seed);
+  }
+
+  /**
+   * Partitions off one minority, then another, so that the two majorities barely overlap. In the
+   * second majority, only the nodes shared by both hold the first majority's writes. Another fault
+   * hits these nodes at the switch from the first partition to the second.
+   *
+   * @param background a fault that spans both partitions
+   * @param switchFault the fault at the switch
+   */
+  record MajorityShift(Optional<Fault> background, Fault switchFault) {
+    Round round(List<String> nodes, Pace pace, Seed seed) {
+      List<String> order = seed.child("order").shuffle(nodes);
+      int majoritySize = nodes.size() / 2 + 1;
+      int minoritySize = nodes.size() - majoritySize;
+      List<String> sharedNodes = order.subList(minoritySize, majoritySize);
+      List<String> firstMinority = order.subList(majoritySize, nodes.size());
+      List<String> secondMinority = order.subList(0, minoritySize);
+      Fault targetedSwitchFault = retarget(sharedNodes, switchFault);
+      long startAt =
+          background.isEmpty()
+              ? 0
+              : seed.child("begin")
+                  .between(pace.durationMinNanos() / 8, pace.durationMinNanos() / 2);
+      long switchAt =
+          startAt + seed.child("first").between(pace.durationMinNanos(), pace.durationMaxNanos());
+      long endAt =
+          switchAt + seed.child("second").between(pace.durationMinNanos(), pace.durationMaxNanos());
+      long switchFaultAt =
+          switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
+      List<Step> steps = new ArrayList<>();
+      background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
+      steps.add(Step.inject(startAt, partitionIsolating(firstMinority)));
+      steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
+      steps.add(Step.inject(switchAt, partitionIsolating(secondMinority)));
+      steps.add(Step.inject(switchFaultAt, targetedSwitchFault));
+      steps.add(Step.heal(endAt, Fault.Family.PARTITION));
+      // Readmitting a node needs a majority, so such a fault is healed only after the partition.
+      boolean removesNodes =
+          targetedSwitchFault.family() == Fault.Family.WIPE
+              || targetedSwitchFault.family() == Fault.Family.MEMBERS;
+      long earlyHealAt = switchFaultAt + seed.child("lasts").between(0, (endAt - switchAt) / 4);
+      steps.add(Step.heal(removesNodes ? endAt : earlyHealAt, targetedSwitchFault.family()));
+      background.ifPresent(fault -> steps.add(Step.heal(endAt, fault.family())));
+      // The sort is stable, so the first partition heals before the second one begins.
+      steps.sort(Comparator.comparingLong(Step::nanos));
+      return new Round(
+          steps, endAt + seed.child("quiet").between(pace.quietMinNanos(), pace.quietMaxNanos()));
+    }
+
+    /** Retargets a single-node fault at these nodes; returns any other fault unchanged. */
+    private static Fault retarget(List<String> nodes, Fault fault) {
+      return fault.target() == AutomaticTargetNodes.ONE
+          ? Fault.onNodes(fault.type(), nodes)
+          : fault;
+    }
+
+    static Fault partitionIsolating(List<String> nodes) {
+      return new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes));
+    }
+  }
+
+  /**
+   * A round of faults that demotes a minority of the nodes to non-voters, and partitions the
+   * cluster mid-change. One side has the leader and a majority of the new voters; the second side
+   * has a majority of the old voters. Without joint consensus, both sides can have a leader. With
+   * three nodes, or an even number of nodes, the second side lacks a majority, so the partition
+   * only disturbs the change.
+   *
+   * <p>The second side's messages are delayed, so it briefly knows of the change but not of its
+   * completion.
+   */
+  static final class MembershipSplit {
+    /** The names of the faults in this round, as users select them. */
+    static final List<String> FAULTS =
+        List.of(
+            "packets-delay-one",
+            "members-transfer-follower",
+            "members-demote-minority",
+            "partition");
+
+    private static final long MILLISECOND = 1_000_000;
+    private static final int DELAY_MIN_MILLIS = 20;
+    private static final int DELAY_MAX_MILLIS = 100;
+
+    private MembershipSplit() {}
+
+    static Round round(List<String> nodes, Pace pace, Seed seed) {
+      List<String> shuffledNodes = seed.child("order").shuffle(nodes);
+      int newVoterCount = nodes.size() / 2 + 1;
+      int leaderSideSize = newVoterCount / 2 + 1;
+      long delayMillis = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
+      List<String> newLeader = shuffledNodes.subList(0, 1);
+      List<String> leaderSide = shuffledNodes.subList(0, leaderSideSize);
+      List<String> secondSide = shuffledNodes.subList(leaderSideSize, nodes.size());
+      List<String> demoted = shuffledNodes.subList(newVoterCount, nodes.size());
+      Map<String, Long> delays =
+          secondSide.stream().collect(Collectors.toMap(Function.identity(), node -> delayMillis));
+
+      long transferAtNanos = pace.durationMinNanos() / 8;
+      long demoteAtNanos = 2 * transferAtNanos;
+      // The change takes a round trip to the second side, plus one more message.
+      long splitAtNanos =
+          demoteAtNanos + seed.child("split").between(delayMillis, 4 * delayMillis) * MILLISECOND;
+      long healAtNanos =
+          splitAtNanos
+              + seed.child("lasts").between(pace.durationMinNanos(), pace.durationMaxNanos());
+      List<Step> steps =
+          List.of(
+              Step.inject(
+                  0,
+                  new Fault.Resolved(
+                      Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, shuffledNodes),
+                      new FaultValue.PacketFaultAmounts(delays))),
+              Step.inject(
+                  transferAtNanos, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, newLeader)),
+              new Step(
+                  demoteAtNanos,
+                  new FaultAction.Inject(Fault.onNodes(BuiltInFaultType.MEMBERS_DEMOTE, demoted)),
+                  /* waitsForCompletion= */ false),
+              Step.inject(splitAtNanos, MajorityShift.partitionIsolating(leaderSide)),
+              Step.heal(healAtNanos, Fault.Family.PARTITION),
+              Step.heal(healAtNanos, Fault.Family.PACKETS),
+              Step.heal(healAtNanos, Fault.Family.MEMBERS));
+      return Round.withPause(steps, pace, seed);
+    }
   }
 }

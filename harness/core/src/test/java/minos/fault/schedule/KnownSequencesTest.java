@@ -21,6 +21,7 @@ import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
+import minos.fault.schedule.KnownSequences.MembershipSplit;
 import minos.fault.target.ExplicitTargetNodes;
 import minos.fault.target.PartitionShape;
 import minos.generate.Seed;
