@@ -17,7 +17,7 @@ final class PageRouter {
 
   private final RunIndex index;
   private final ResultsPathResolver resolver;
-  private final Path results;
+
   private final LongSupplier nanoClock;
   private List<RunSummary> cachedRuns = List.of();
   private long cachedAtNanos;
@@ -29,7 +29,7 @@ final class PageRouter {
    * @param nanoClock a monotonic clock
    */
   PageRouter(Path results, LongSupplier nanoClock) {
-    this.results = results;
+
     this.nanoClock = nanoClock;
     this.index = new RunIndex(results);
     this.resolver = new ResultsPathResolver(results);
@@ -46,7 +46,7 @@ final class PageRouter {
         case "/" -> WebResponse.page(RunsPage.render(matchingRuns(query), query));
         case "/compare" -> ComparePage.respond(resolver, query);
         case "/trends" -> WebResponse.page(TrendsPage.render(matchingRuns(query), query));
-        case "/suites" -> WebResponse.page(SuitesPage.render(SuiteResults.of(results), query));
+        case "/suites" -> WebResponse.page(SuitesPage.render(resolver.results(), query));
         case "/robots.txt" -> WebResponse.plainText(200, "User-agent: *\nDisallow: /");
         default -> serveFiles(path);
       };

@@ -1,21 +1,36 @@
 package minos.serve;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
+import minos.results.FileAccessException;
+import minos.results.RunFolder;
+import minos.results.runs.RunSummary;
+import minos.schema.StoredJsonFormat;
+import minos.schema.UnreadableJsonException;
 import minos.suite.CaseReport;
 import minos.suite.CaseStatus;
+import minos.suite.SuiteCase;
+import minos.suite.SuiteReport;
 import minos.suite.finding.FindingHistory;
 import minos.suite.finding.Night;
 import minos.suite.finding.TrackedFinding;
 import minos.suite.report.FindingText;
+import minos.suite.report.SuiteJson;
 import minos.text.MinosCommandName;
 
 /**
@@ -23,6 +38,7 @@ import minos.text.MinosCommandName;
  * class {@code s} marks a status, and {@code v} a verdict.
  */
 final class SuitesPage {
+  private static final int RUNS_MAX = 30;
   private static final int TIMESTAMP_CHARS = "2026-11-20 14:30".length();
 
   private static final List<CaseStatus> WORST_FIRST =
@@ -38,15 +54,16 @@ final class SuitesPage {
 
   private SuitesPage() {}
 
-  static String render(SuiteResults results, QueryString query) {
+  static String render(Path results, QueryString query) throws IOException, FileAccessException {
+    Map<String, List<SuiteRun>> suites = readSuites(results);
     MarkupWriter markup = PageLayout.begin("Suites");
     String nameFilter = query.getString("q");
-    for (var suite : results.bySuite().entrySet()) {
+    for (var suite : suites.entrySet()) {
       if (suite.getKey().contains(nameFilter)) {
         writeSuite(markup, suite.getKey(), suite.getValue());
       }
     }
-    if (results.bySuite().isEmpty()) {
+    if (suites.isEmpty()) {
       markup.textTag(
           "p", "No suite has run yet. Run one with: " + MinosCommandName.get() + " suite FILE");
     }
@@ -62,8 +79,7 @@ final class SuitesPage {
     return Html.closePage(markup);
   }
 
-  private static void writeSuite(
-      MarkupWriter markup, String suite, List<SuiteResults.SuiteRun> runs) {
+  private static void writeSuite(MarkupWriter markup, String suite, List<SuiteRun> runs) {
     markup.textTag("h2", suite);
     var latestFinished = runs.stream().filter(run -> !run.verdict().isEmpty()).findFirst();
     if (latestFinished.isPresent() && !latestFinished.get().findings().isEmpty()) {
@@ -115,11 +131,11 @@ final class SuitesPage {
     markup.close().close();
   }
 
-  private static void writeCaseGroups(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
+  private static void writeCaseGroups(MarkupWriter markup, List<SuiteRun> runs) {
     markup.open("div", "class", "wide").open("table", "class", "grid");
     markup.open("tr");
     markup.textTag("th", "group");
-    for (SuiteResults.SuiteRun run : runs) {
+    for (SuiteRun run : runs) {
       String started = run.started().replace('T', ' ');
       markup.open("th").text(started.substring(0, Math.min(TIMESTAMP_CHARS, started.length())));
       String verdict = run.verdict().isEmpty() ? "unfinished" : run.verdict();
@@ -175,5 +191,79 @@ final class SuitesPage {
       case UNAVAILABLE -> "–";
       case NOT_RUN -> "·";
     };
+  }
+
+  /**
+   * One run of a suite.
+   *
+   * @param verdict empty if the run is not complete; the error if its file is unreadable
+   * @param groups the cases that differ only in their seeds, by their title
+   */
+  private record SuiteRun(
+      String started,
+      String verdict,
+      Map<String, List<CaseReport>> groups,
+      List<TrackedFinding> findings) {}
+
+  /**
+   * The latest runs of each suite, the newest first, from {@code suites/<suite>/<time>/suite.json}.
+   */
+  private static Map<String, List<SuiteRun>> readSuites(Path results)
+      throws IOException, FileAccessException {
+    Map<String, List<SuiteRun>> suites = new TreeMap<>();
+    Path root = results.resolve("suites");
+    if (Files.isSymbolicLink(root)) {
+      return suites;
+    }
+    for (Path suite : RunFolder.foldersIn(root)) {
+      List<SuiteRun> runs = new ArrayList<>();
+      for (Path run : RunFolder.foldersIn(suite).reversed().stream().limit(RUNS_MAX).toList()) {
+        Path file = run.resolve(StoredJsonFormat.SUITE.fileName());
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          runs.add(read(run, Files.readString(file)));
+        }
+      }
+      if (!runs.isEmpty()) {
+        suites.put(suite.getFileName().toString(), runs);
+      }
+    }
+    return suites;
+  }
+
+  /**
+   * Parses a suite run. If it is unreadable, the result has no groups and its verdict holds the
+   * error.
+   */
+  private static SuiteRun read(Path folder, String text) {
+    String started = RunSummary.startTimeOf(folder.getFileName().toString());
+    try {
+      return toSuiteRun(SuiteJson.read(StoredJsonFormat.SUITE.fileName(), text));
+    } catch (UnreadableJsonException e) {
+      String reason = e.isVersionUnknown() ? "written by a newer version of Minos" : "damaged";
+      return new SuiteRun(started, reason, Map.of(), List.of());
+    } catch (IllegalArgumentException e) {
+      return new SuiteRun(started, "damaged", Map.of(), List.of());
+    }
+  }
+
+  private static SuiteRun toSuiteRun(SuiteReport report) {
+    Map<String, List<CaseReport>> groups =
+        report.cases().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> groupTitle(each.testCase()), LinkedHashMap::new, Collectors.toList()));
+    String verdict = report.complete() ? report.verdict().label() : "";
+    return new SuiteRun(
+        report.started().toString(), verdict, groups, report.findingSummary().findings());
+  }
+
+  /** The title of a group: {@code raft-kv register kill,pause x5 in sim 30s}. */
+  private static String groupTitle(SuiteCase suiteCase) {
+    return "%s %s %s"
+        .formatted(
+            suiteCase.option(SuiteCase.SYSTEM),
+            suiteCase.option(SuiteCase.WORKLOAD),
+            suiteCase.nameWithoutSeeds())
+        .strip();
   }
 }

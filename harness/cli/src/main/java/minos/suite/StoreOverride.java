@@ -80,11 +80,11 @@ public record StoreOverride(
     if (!newOptions.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
       newOptions.remove(SuiteCase.SWARM); // exists only in the simulation
     }
-    boolean hasGeneratedName = testCase.name().equals(SuitePlan.caseName(testCase.options()));
+
     return Optional.of(
         new SuiteCase(
                 testCase.suite(),
-                hasGeneratedName ? SuitePlan.caseName(newOptions) : testCase.name(),
+                testCase.hasGeneratedName() ? SuitePlan.caseName(newOptions) : testCase.name(),
                 CaseMatrix.withSeedLast(newOptions),
                 testCase.expectation(),
                 /* isOptional= */ true,

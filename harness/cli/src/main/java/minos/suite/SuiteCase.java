@@ -1,8 +1,10 @@
 package minos.suite;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,10 +60,13 @@ public record SuiteCase(
   private static final long ATTEMPT_SEED_STEP = 1000;
 
   /** Matches the end of {@code my case [seed 3]}. */
-  private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
+  private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed (-?\\d+)]$");
 
   /** Matches {@code part-seed=faults=3} (a separate seed for the faults) in a name or a title. */
   private static final Pattern PART_SEEDS = Pattern.compile(",? part[- ]seed[= ][\\w=,-]*\\w");
+
+  /** The default duration, which titles omit. */
+  private static final String DEFAULT_TIME = "30s";
 
   /** The verdict that counts as passed. */
   public enum Expectation {
@@ -116,8 +121,7 @@ public record SuiteCase(
   public SuiteCase with(String option, String value) {
     Map<String, String> newOptions = new LinkedHashMap<>(options);
     newOptions.put(option, value);
-    boolean hasGeneratedName = name.equals(SuitePlan.caseName(options));
-    String renamed = hasGeneratedName ? SuitePlan.caseName(newOptions) : name;
+    String renamed = hasGeneratedName() ? SuitePlan.caseName(newOptions) : name;
     return new SuiteCase(
         suite,
         renamed,
@@ -202,9 +206,18 @@ public record SuiteCase(
     return suite + "." + store.replace('.', '-') + "." + options.get(WORKLOAD);
   }
 
-  /** Describes the case in words: {@code register, partition + kill, 3 nodes, seed 1}. */
+  /**
+   * Describes the case in words: {@code register, partition + kill, 3 nodes, seed 1}. Names all
+   * options that differ from the default, so that titles are unique in a suite.
+   */
   public String title() {
-    return CaseTitle.of(this);
+    return hasGeneratedName()
+        ? String.join(", ", titleParts())
+        : SEED_IN_NAME.matcher(name).replaceFirst(", seed $1");
+  }
+
+  boolean hasGeneratedName() {
+    return name.equals(SuitePlan.caseName(options));
   }
 
   /** The title without the seeds. */
@@ -276,5 +289,32 @@ public record SuiteCase(
    */
   public String command() {
     return MinosCommandName.get() + " run " + ShellText.quoteAll(arguments());
+  }
+
+  private List<String> titleParts() {
+    List<String> titleParts = new ArrayList<>();
+    titleParts.add(option(WORKLOAD));
+    String faults = option("faults");
+    if (!faults.isEmpty()) {
+      titleParts.add(faults.equals("none") ? "no faults" : faults.replace(",", " + "));
+    }
+    String nodes = option("nodes");
+    titleParts.add(nodes.equals("1") ? "1 node" : nodes + " nodes");
+    if (!option(TIME).equals(DEFAULT_TIME)) {
+      titleParts.add(options.get(TIME));
+    }
+    String world = option(WORLD);
+    if (world.equals("docker")) {
+      titleParts.add("in containers");
+    } else if (world.equals("process") && !options.containsKey(PROGRAM)) {
+      titleParts.add("as processes");
+    }
+    options.forEach((option, value) -> {
+      if (!SuitePlan.BASIC_OPTIONS.contains(option) && !option.equals(PROGRAM)) {
+        titleParts.add(option.replace('-', ' ').toLowerCase(Locale.ROOT) + " " + value);
+      }
+    });
+    titleParts.add("seed " + options.get(SEED));
+    return titleParts;
   }
 }
