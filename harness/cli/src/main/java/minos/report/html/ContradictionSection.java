@@ -28,7 +28,7 @@ final class ContradictionSection {
    */
   static void write(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction, Optional<String> file) {
-    markup.textTag("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
+    markup.textTag("h2", "The smallest contradiction" + Html.keySuffix(contradiction.key()));
     // The longest legal order: maps each operation's index to the object's state after it.
     SequencedMap<Long, String> stateAfterOp = contradiction.details().order().get();
     writeTable(markup, contradiction, stateAfterOp, file);
@@ -69,7 +69,7 @@ final class ContradictionSection {
 
   private static void writeFaults(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
-    // With several faults, StorySection lists them instead.
+    // With several faults, the section "What happened" lists them instead.
     if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }

@@ -9,7 +9,9 @@ import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.history.Columns;
 import minos.report.html.chart.Html;
+import minos.report.html.chart.OverviewChart;
 import minos.report.html.chart.PageScript;
+import minos.report.html.chart.ZoomChart;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
@@ -86,8 +88,8 @@ public record HistoryReport(
         .ifPresent(contradiction ->
             ContradictionSection.write(
                 markup, timeline, contradiction, /* file= */ Optional.empty()));
-    ChartSections.writeZoom(markup, timeline);
-    ChartSections.writeOverview(markup, timeline);
+    ZoomChart.writeSection(markup, timeline);
+    OverviewChart.writeSection(markup, timeline);
     return Html.closePage(markup.script(PageScript.REPORT.text()));
   }
 

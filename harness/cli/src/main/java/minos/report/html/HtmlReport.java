@@ -12,7 +12,9 @@ import minos.outcome.Finding;
 import minos.report.FaultPeriod;
 import minos.report.html.chart.ClockChart;
 import minos.report.html.chart.Html;
+import minos.report.html.chart.OverviewChart;
 import minos.report.html.chart.PageScript;
+import minos.report.html.chart.ZoomChart;
 import minos.report.html.chart.ZoomWindow;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.picture.ChartFrame;
@@ -28,7 +30,6 @@ import minos.results.logs.NodeLogs;
 import minos.run.Test;
 import minos.text.UrlPath;
 import minos.time.Durations;
-import org.jspecify.annotations.Nullable;
 
 /** Writes {@code report.html}, the report of one run; the most important parts come first. */
 public final class HtmlReport {
@@ -66,11 +67,11 @@ public final class HtmlReport {
     writeServerFindings();
     writeStory();
     if (ZoomWindow.isAtFailure(timeline)) {
-      ChartSections.writeZoom(markup, timeline);
-      ChartSections.writeOverview(markup, timeline);
+      ZoomChart.writeSection(markup, timeline);
+      OverviewChart.writeSection(markup, timeline);
     } else {
-      ChartSections.writeOverview(markup, timeline);
-      ChartSections.writeZoom(markup, timeline);
+      OverviewChart.writeSection(markup, timeline);
+      ZoomChart.writeSection(markup, timeline);
     }
     writeFaults();
     writeClocks();
@@ -133,10 +134,6 @@ public final class HtmlReport {
       markup.textTag("h2", "Replication");
       writeKeyValueTable(run.replication().lines());
     }
-  }
-
-  static String keySuffix(@Nullable Object key) {
-    return key == null ? "" : " · key " + key;
   }
 
   /** Writes a table of names and values. */

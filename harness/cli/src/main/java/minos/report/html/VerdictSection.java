@@ -15,7 +15,6 @@ import minos.outcome.StoreFailure;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.run.EarlierOccurrences;
 import minos.report.run.RunReport;
-import minos.report.run.StoreFailureTrace;
 import minos.report.terminal.CoverageText;
 import minos.report.terminal.StatisticsText;
 import minos.report.terminal.VerdictLine;
@@ -146,7 +145,7 @@ final class VerdictSection {
     if (canShrink(run)) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }
-    Optional<String> traceCommand = StoreFailureTrace.showLogsCommand(run);
+    Optional<String> traceCommand = run.showLogsCommand();
     if (traceCommand.isEmpty() && run.outcome().validity() == Validity.INVALID) {
       traceCommand = Optional.of(MinosCommandName.get() + " trace " + folder);
     }

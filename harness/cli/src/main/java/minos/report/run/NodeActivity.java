@@ -52,7 +52,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
     if (run.outcome().validity() == Validity.VALID) {
       return new NodeActivity(nodes, /* log= */ List.of(), /* omittedLines= */ 0);
     }
-    OptionalLong storeFailureNanos = StoreFailureTrace.startNanos(run);
+    OptionalLong storeFailureNanos = run.failingSinceNanos();
     long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.endNanos());
     long leadUpStartNanos = run.contradiction().map(Story::startNanos).orElse(run.endNanos());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());

@@ -1,5 +1,6 @@
 package minos.report.run;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,8 @@ import minos.check.Verdict;
 import minos.check.knossos.SecondOpinion;
 import minos.check.proof.Reason;
 import minos.history.History;
+import minos.history.Op;
+import minos.local.ShellText;
 import minos.outcome.Doubt;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
@@ -28,6 +31,8 @@ import minos.report.statistics.ReplicationStatistics;
 import minos.results.FinishedRun;
 import minos.results.RunInfo;
 import minos.run.Test;
+import minos.text.MinosCommandName;
+import minos.time.Durations;
 
 /**
  * Everything that a report shows about a run.
@@ -179,7 +184,7 @@ public record RunReport(
         faultPeriods,
         nodeActivity.nodes(),
         test().clients().concurrency(),
-        StoreFailureTrace.startNanos(this));
+        failingSinceNanos());
   }
 
   /**
@@ -207,5 +212,64 @@ public record RunReport(
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
   public long endNanos() {
     return timeline().endNanos();
+  }
+
+  /**
+   * The command that shows the servers' logs, if the store failed without a consistency violation,
+   * as in a crash. The history cannot explain such a failure, but the logs may.
+   */
+  public Optional<String> showLogsCommand() {
+    long startSeconds = Duration.ofNanos(failingSinceNanos().orElse(0)).toSeconds();
+    String fromOption =
+        startSeconds == 0 ? "" : " --from " + Durations.label(Duration.ofSeconds(startSeconds));
+    return storeFailure()
+        .map(
+            failure -> MinosCommandName.get() + " trace " + ShellText.quote(folder()) + fromOption);
+  }
+
+  /**
+   * When the store began to fail, in nanoseconds since the run began; empty if it did not fail, or
+   * if the time is unknown.
+   */
+  OptionalLong failingSinceNanos() {
+    return storeFailure().map(finding -> failingSinceNanos(finding)).orElseGet(OptionalLong::empty);
+  }
+
+  /** The run's first finding, if the store failed or the finding names a node. */
+  private Optional<Finding> storeFailure() {
+    return outcome().distinctFindings().stream()
+        .findFirst()
+        .filter(finding ->
+            outcome().storeFailure().isPresent() || finding.evidence().node().isPresent());
+  }
+
+  private OptionalLong failingSinceNanos(Finding finding) {
+    if (finding.evidence().nanos().isPresent()) {
+      return OptionalLong.of(Math.max(0, finding.evidence().nanos().getAsLong()));
+    }
+    // The finding has no time. If it names a node, the last success there is the best estimate.
+    return finding
+        .evidence()
+        .node()
+        .map(node -> lastOkNanos(spans().stream().filter(span -> span.node().equals(node))))
+        .orElseGet(() -> OptionalLong.of(lastHealthyNanos()));
+  }
+
+  /**
+   * The last success or the start of the last fault, whichever is earlier. A success after that
+   * fault does not prove health, because a store may recover for only some operations.
+   */
+  private long lastHealthyNanos() {
+    long lastOk = lastOkNanos(spans().stream()).orElse(0);
+    long lastFault =
+        faultPeriods().stream().mapToLong(FaultPeriod::from).max().orElse(Long.MAX_VALUE);
+    return Math.min(lastOk, lastFault);
+  }
+
+  private static OptionalLong lastOkNanos(Stream<OperationSpan> spans) {
+    return spans
+        .filter(span -> span.outcome() == Op.Type.OK)
+        .mapToLong(OperationSpan::latestEffectNanos)
+        .max();
   }
 }

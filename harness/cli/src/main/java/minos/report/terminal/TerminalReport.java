@@ -19,7 +19,6 @@ import minos.report.Paint;
 import minos.report.WordWrap;
 import minos.report.picture.Contradiction;
 import minos.report.run.RunReport;
-import minos.report.run.StoreFailureTrace;
 import minos.report.run.Story;
 import minos.text.MinosCommandName;
 import minos.text.TextTable;
@@ -208,9 +207,7 @@ public final class TerminalReport {
     List<String> lines =
         new ArrayList<>(labelled("folder", List.of(run.folder()), UNLIMITED_WIDTH));
     lines.addAll(labelled("repeat", repeatCommand.stream().toList(), UNLIMITED_WIDTH));
-    lines.addAll(
-        labelled(
-            "logs", StoreFailureTrace.showLogsCommand(run).stream().toList(), UNLIMITED_WIDTH));
+    lines.addAll(labelled("logs", run.showLogsCommand().stream().toList(), UNLIMITED_WIDTH));
     return lines;
   }
 

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import minos.report.html.markup.FillPatterns;
 import minos.report.html.markup.MarkupWriter;
 import minos.report.html.markup.StyleSheet;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the parts that pages have in common. */
 public final class Html {
@@ -32,5 +33,10 @@ public final class Html {
     markup.open("tr");
     headings.forEach(heading -> markup.textTag("th", heading));
     markup.close();
+  }
+
+  /** Ends the heading of a section about one object. */
+  public static String keySuffix(@Nullable Object key) {
+    return key == null ? "" : " · key " + key;
   }
 }

@@ -26,7 +26,27 @@ public final class OverviewChart {
 
   private OverviewChart() {}
 
-  public static void draw(Timeline timeline, MarkupWriter markup) {
+  /** Shows latencies, outcomes and faults over the whole timeline. */
+  public static void writeSection(MarkupWriter markup, Timeline timeline) {
+    if (timeline.spans().isEmpty()) {
+      return;
+    }
+    markup.textTag("h2", "The whole run");
+    markup.open("div", "class", "scroll");
+    draw(timeline, markup);
+    markup.close();
+    Html.note(
+        markup,
+        "Top: latency of each operation by start time; ● ok, ✗ unknown, ╱ fail. Bottom: completed"
+            + " operations; solid ok, crossed unknown, striped fail."
+            + (timeline.faultPeriods().isEmpty()
+                ? ""
+                : " Grey: proven faults; dashed outline: unproven faults.")
+            + " The frame marks the part that \"Operations in real time\" shows; drag in either"
+            + " chart to move it, or use the arrow keys, + and -, 0, n and p.");
+  }
+
+  private static void draw(Timeline timeline, MarkupWriter markup) {
     TimeAxis axis = TimeAxis.linear(0, timeline.endNanos());
     Svg.open(
         markup,

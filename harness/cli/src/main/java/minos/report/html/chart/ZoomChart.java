@@ -54,6 +54,20 @@ public final class ZoomChart {
   private static final int LANE_NAME_CHARS = 13;
   private static final long NANOS_PER_MICRO = 1_000;
 
+  /** A button: its action in the page's script, its label and its hotkey. */
+  private record Button(String action, String label, String hotkey) {}
+
+  private static final List<Button> BUTTONS =
+      List.of(
+          new Button("out", "−", "-"),
+          new Button("in", "+", "+"),
+          new Button("left", "◀", "←"),
+          new Button("right", "▶", "→"),
+          new Button("home", "reset", "0"),
+          new Button("whole", "whole run", "Home"),
+          new Button("previous", "previous", "p"),
+          new Button("next", "next", "n"));
+
   /** The drawing order of operations. Earlier layers get label space first. */
   private enum Layer {
     BACKGROUND,
@@ -144,6 +158,28 @@ public final class ZoomChart {
 
   private int lane(OperationSpan span) {
     return Objects.requireNonNull(laneByClient.get(client(span)));
+  }
+
+  /** Shows one object in detail, with buttons to zoom and scroll. */
+  public static void writeSection(MarkupWriter markup, Timeline timeline) {
+    markup.textTag(
+        "h2",
+        "Operations in real time" + Html.keySuffix(ZoomWindow.of(timeline).keyToShow(timeline)));
+    if (timeline.spans().isEmpty()) {
+      markup.textTag("p", "No operations to draw.");
+      return;
+    }
+    // The page's script unhides the buttons, and fills in the empty elements below.
+    markup.open("div", "id", "tools", "hidden", "hidden");
+    for (Button button : BUTTONS) {
+      String tooltip = button.action() + " (key " + button.hotkey() + ")";
+      markup.textTag(
+          "button", button.label(), "type", "button", "data-do", button.action(), "title", tooltip);
+    }
+    markup.textTag("span", "", "id", "range", "class", "note");
+    markup.close();
+    new ZoomChart(timeline, markup).draw();
+    markup.textTag("output", "", "id", "chosen", "aria-live", "polite");
   }
 
   public void draw() {
