@@ -18,17 +18,15 @@ import minos.run.RunResult;
 import minos.time.Durations;
 
 /** Compares the faults of a run with its script, and describes each deviation in one sentence. */
-final class FaultScriptDeviations {
+record FaultScriptDeviations(FaultScript script, RunResult result) {
 
   private static final int LISTED_FAULTS_MAX = 20;
-
-  private FaultScriptDeviations() {}
 
   /**
    * Compares the n-th fault of the run with the n-th fault of the script, since faults begin in
    * that order.
    */
-  static List<String> describe(FaultScript script, RunResult result) {
+  List<String> describe() {
     List<FaultScript.Entry> scripted = script.entriesByStartTime();
     List<String> reasons = new ArrayList<>();
     boolean hasFixedTimes = !script.hasTriggers();
@@ -37,9 +35,7 @@ final class FaultScriptDeviations {
     }
     result.faults().forEach(fault -> reasons.addAll(describeEarlyEnd(fault, result.faults())));
     if (result.faults().size() < scripted.size()) {
-      reasons.add(
-          describeMissing(
-              scripted.subList(result.faults().size(), scripted.size()), script, result));
+      reasons.add(describeMissing(scripted.subList(result.faults().size(), scripted.size())));
     }
     return reasons;
   }
@@ -98,8 +94,7 @@ final class FaultScriptDeviations {
         && end < Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
   }
 
-  private static String describeMissing(
-      List<FaultScript.Entry> missing, FaultScript script, RunResult result) {
+  private String describeMissing(List<FaultScript.Entry> missing) {
     String firstLabels =
         missing.stream()
             .limit(LISTED_FAULTS_MAX)
@@ -114,10 +109,10 @@ final class FaultScriptDeviations {
             missing.size() > LISTED_FAULTS_MAX
                 ? " and %d more".formatted(missing.size() - LISTED_FAULTS_MAX)
                 : "",
-            whyMissing(missing.getFirst(), script, result));
+            whyMissing(missing.getFirst()));
   }
 
-  private static String whyMissing(FaultScript.Entry first, FaultScript script, RunResult result) {
+  private String whyMissing(FaultScript.Entry first) {
     if (result.stopped()) {
       return "the run was stopped before them";
     }

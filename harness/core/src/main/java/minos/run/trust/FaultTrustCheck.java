@@ -52,7 +52,7 @@ record FaultTrustCheck(RunResult result) {
             .faultPlan()
             .script()
             .filter(script -> !script.isScenario())
-            .map(script -> FaultScriptDeviations.describe(script, result).stream())
+            .map(script -> new FaultScriptDeviations(script, result).describe().stream())
             .orElseGet(this::describeUninjected);
     return Stream.of(
             notInjected,

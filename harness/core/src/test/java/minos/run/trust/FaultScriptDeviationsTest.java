@@ -77,8 +77,8 @@ class FaultScriptDeviationsTest {
         List.of(
             "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.0 s: earlier"
                 + " faults took too long."),
-        FaultScriptDeviations.describe(
-            result.faultPlan().script().orElseThrow(), with(result, faults)));
+        new FaultScriptDeviations(result.faultPlan().script().orElseThrow(), with(result, faults))
+            .describe());
   }
 
   @Test
@@ -116,9 +116,10 @@ class FaultScriptDeviationsTest {
             false);
 
     List<String> reasons =
-        FaultScriptDeviations.describe(
-            new FaultScript("s", List.of(fault(other, 2, 6), kill)),
-            with(result, List.of(healed, result.faults().getFirst())));
+        new FaultScriptDeviations(
+                new FaultScript("s", List.of(fault(other, 2, 6), kill)),
+                with(result, List.of(healed, result.faults().getFirst())))
+            .describe();
 
     assertEquals(
         starts
