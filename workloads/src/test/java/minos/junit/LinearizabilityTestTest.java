@@ -85,8 +85,7 @@ class LinearizabilityTestTest {
                 9,
                 10,
                 Optional.empty(),
-                0,
-                List.of())
+                Scenario.Measured.NONE)
             .toJson());
 
     run("fixed", 1);

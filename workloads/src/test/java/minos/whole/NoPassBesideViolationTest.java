@@ -82,6 +82,9 @@ class NoPassBesideViolationTest {
     Files.writeString(folder.resolve(description), STORE + "quarantine: [" + quarantine + "]");
 
     assertTrue(run(2, "stale", "--runs=2").contains("0 unknown, 2 quarantined;"));
+    assertTrue(
+        run(2, "stale", "--runs=2", "--fail-fast")
+            .contains("is unknown beside its quarantined finding"));
     assertTrue(run(1, "stale drop", "--runs=2").contains("2 invalid"));
     assertTrue(run(1, "stale").contains(STALE_READS + " is quarantined until 2999-01-01"));
   }
@@ -100,6 +103,9 @@ class NoPassBesideViolationTest {
     List<String> replay = List.of("replay", shrunk.strip().replaceAll("(?s).* ", ""));
     assertTrue(minos(1, "stale drop", replay).contains("the failure is still there"));
     assertTrue(minos(0, "stale", replay).endsWith("fixed\n"));
+    Path scenario = Path.of(replay.getLast());
+    Files.writeString(scenario, Files.readString(scenario).replace(STALE_READS, "00000000"));
+    assertTrue(minos(2, "stale", replay).contains("may hide the failure"));
   }
 
   @Test

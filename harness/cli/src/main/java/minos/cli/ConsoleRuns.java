@@ -36,7 +36,7 @@ public final class ConsoleRuns {
     status.setPlannedTime(request.test());
     runAll(
         Collections.nCopies(times, request),
-        Footprint.of(request.test(), request.system()),
+        Footprint.oneRealRunAtATime(request.test()),
         (each, listener) -> {
           RunExecution run = new RunExecution(each, listener);
           return run.partOf(() -> RunReportWriter.write(run.execute()));
@@ -52,7 +52,7 @@ public final class ConsoleRuns {
     status.setPlannedTime(test);
     runAll(
         IntStream.range(0, count).boxed().toList(),
-        Footprint.of(test, first.system()),
+        Footprint.oneRealRunAtATime(test),
         (number, listener) -> {
           // The determinism check runs a test twice, so skip it for all but the first seed.
           RunRequest request =

@@ -112,6 +112,7 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
         MEASURED_SEEDS,
         /* rounds= */ 0,
         /* causes= */ List.of(),
+        /* beside= */ List.of(),
         otherRuns);
   }
 

@@ -192,9 +192,11 @@ public record RunShrinker(
                       .map(WantedBug::finding)
                       .filter(Finding::hasSpecificSignature)
                       .map(fingerprint))
-              .withMeasurements(
-                  smallest.rounds(),
-                  smallest.causes().stream().map(Signature::fingerprint).sorted().toList());
+              .with(
+                  new Scenario.Measured(
+                      smallest.rounds(),
+                      fingerprints(smallest.causes()),
+                      fingerprints(smallest.beside())));
     } else {
       boolean isCrash =
           search.bug().filter(it -> it.finding().kind() == Finding.Kind.CRASH).isPresent();
@@ -210,6 +212,10 @@ public record RunShrinker(
         isComplete,
         // If the scenario does not fail again, the runs with fewer faults may have passed by luck.
         shrinker.hasMinimalFaultGroups() && scenario.failedRuns() > 0);
+  }
+
+  private static List<String> fingerprints(List<Signature> identities) {
+    return identities.stream().map(Signature::fingerprint).sorted().toList();
   }
 
   /** Names the original run, and gives the failure rate, since the shrunk run may be flaky. */

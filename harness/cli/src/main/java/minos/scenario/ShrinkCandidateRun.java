@@ -49,6 +49,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * @param otherFindingRuns collects the first run for each unrelated finding, keyed by title
    * @param otherFindingCount counts all runs that such a finding has ended
    * @param seenCauses collects the identities under which the bug has shown
+   * @param seenBeside collects those of the accepted findings that its runs had, too
    * @param rounds counts the rounds of all runs, also of those that were cut off
    * @param isBesideAccepted whether an accepted finding has shown. It could come first in every
    *     run, so runs no longer end at their first violation
@@ -63,6 +64,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       Map<String, FinishedRun> otherFindingRuns,
       AtomicInteger otherFindingCount,
       Set<Signature> seenCauses,
+      Set<Signature> seenBeside,
       AtomicInteger rounds,
       AtomicBoolean isBesideAccepted) {
     /**
@@ -111,6 +113,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
           : new Ending.Passed<>();
     }
     context.seenCauses().add(matchingFinding.get().identity(context.workload().name()));
+    findings.stream()
+        .filter(context.isAccepted())
+        .forEach(it -> context.seenBeside().add(it.identity(context.workload().name())));
     RunSchedule executed = schedule.executedPrefix(finished.history());
     List<Long> wrongBallastNanos =
         finished.coverage().background().ballast().contradiction().stream()

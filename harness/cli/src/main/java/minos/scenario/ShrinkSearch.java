@@ -21,6 +21,7 @@ interface ShrinkSearch {
    * @param repeated the test for the scenario, which was repeated to measure how often it fails
    * @param rounds the rounds of faults in those repeats; 0 if they were not counted
    * @param causes the identities under which the bug has shown; none if runs found no causes
+   * @param beside those of the accepted findings that runs had together with the bug
    * @param otherRuns a run for each other finding that appeared, by its title
    */
   record Smallest(
@@ -31,6 +32,7 @@ interface ShrinkSearch {
       int repeats,
       int rounds,
       List<Signature> causes,
+      List<Signature> beside,
       Map<String, FinishedRun> otherRuns) {}
 
   RunSchedule original();

@@ -75,6 +75,7 @@ public final class TimedSearch implements ShrinkSearch {
             /* otherFindingRuns= */ new ConcurrentSkipListMap<>(),
             new AtomicInteger(),
             ConcurrentHashMap.newKeySet(),
+            ConcurrentHashMap.newKeySet(),
             new AtomicInteger(),
             new AtomicBoolean(purpose == Purpose.BESIDE_ACCEPTED));
     this.trials =
@@ -199,6 +200,7 @@ public final class TimedSearch implements ShrinkSearch {
         result.repeats() - context.otherFindingCount().get(),
         context.rounds().get(),
         List.copyOf(context.seenCauses()),
+        List.copyOf(context.seenBeside()),
         isForSuite ? Map.of() : context.otherFindingRuns());
   }
 

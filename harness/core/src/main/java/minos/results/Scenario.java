@@ -28,8 +28,6 @@ import minos.schema.StoredJsonFormat;
  * @param description a human-readable description of the faults
  * @param test ends at its first violation, unless accepted findings showed while it was shrunk
  * @param finding the fingerprint of the scenario's finding; empty before version 0.5.0
- * @param rounds how many rounds of faults its runs had, up to their failure; 0 if unknown
- * @param causes the fingerprints under which quarantines know the bug; none before version 0.7.0
  */
 public record Scenario(
     List<String> description,
@@ -37,8 +35,7 @@ public record Scenario(
     int failedRuns,
     int runs,
     Optional<String> finding,
-    int rounds,
-    List<String> causes) {
+    Measured measured) {
   public static final String FILE = StoredJsonFormat.SCENARIO.fileName();
 
   /** The accepted probability of wrongly confirming a fix. */
@@ -47,20 +44,30 @@ public record Scenario(
   /** Some bugs show only in a new cluster, so the rounds of fewer runs do not count. */
   private static final int CLUSTERS_MIN = 4;
 
+  /**
+   * What shrinking has seen of the bug, as far as it could tell.
+   *
+   * @param rounds how many rounds of faults the runs had, up to their failure
+   * @param causes the fingerprints under which quarantines know the bug
+   * @param beside those of the accepted findings that runs had together with the bug
+   */
+  public record Measured(int rounds, List<String> causes, List<String> beside) {
+    public static final Measured NONE = new Measured(0, List.of(), List.of());
+  }
+
   /** Creates a scenario with a description generated from its faults. */
   public static Scenario of(Test test, int failedRuns, int runs, Optional<String> finding) {
     List<String> description =
         test.faults().script().map(ScriptText::describe).orElse(List.of("no fault is needed"));
-    return new Scenario(
-        description, test, failedRuns, runs, finding, /* rounds= */ 0, /* causes= */ List.of());
+    return new Scenario(description, test, failedRuns, runs, finding, Measured.NONE);
   }
 
   public Scenario withTest(Test newTest) {
-    return of(newTest, failedRuns, runs, finding).withMeasurements(rounds, causes);
+    return of(newTest, failedRuns, runs, finding).with(measured);
   }
 
-  public Scenario withMeasurements(int roundCount, List<String> fingerprints) {
-    return new Scenario(description, test, failedRuns, runs, finding, roundCount, fingerprints);
+  public Scenario with(Measured newMeasured) {
+    return new Scenario(description, test, failedRuns, runs, finding, newMeasured);
   }
 
   /**
@@ -69,11 +76,12 @@ public record Scenario(
    */
   public double chanceOfPassing(int validRuns, int validRounds) {
     double byRuns = Math.pow(1 - ConfidenceInterval.of(failedRuns, runs).low(), validRuns);
-    if (rounds < runs || validRuns < CLUSTERS_MIN) {
+    if (measured.rounds() < runs || validRuns < CLUSTERS_MIN) {
       return byRuns;
     }
     return Math.min(
-        byRuns, Math.pow(1 - ConfidenceInterval.of(failedRuns, rounds).low(), validRounds));
+        byRuns,
+        Math.pow(1 - ConfidenceInterval.of(failedRuns, measured.rounds()).low(), validRounds));
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */
@@ -88,10 +96,11 @@ public record Scenario(
     ObjectNode root = StoredJsonFormat.SCENARIO.newObject();
     description.forEach(root.putArray("about")::add);
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
-    if (rounds > 0) {
-      root.put("rounds", rounds);
+    if (measured.rounds() > 0) {
+      root.put("rounds", measured.rounds());
     }
-    causes.forEach(fingerprint -> root.withArray("causes").add(fingerprint));
+    measured.causes().forEach(fingerprint -> root.withArray("causes").add(fingerprint));
+    measured.beside().forEach(fingerprint -> root.withArray("beside").add(fingerprint));
     // Store the default rule, too: read() takes a missing rule to mean POSIX.
     TestJson.write(
         withDefaultPowerLossRule(test, PowerLossRule.LINUX),
@@ -140,8 +149,10 @@ public record Scenario(
             failedRuns,
             runs,
             Optional.ofNullable(root.path("finding").textValue()),
-            root.path("rounds").asInt(),
-            JsonTrees.strings(root.path("causes"))));
+            new Measured(
+                root.path("rounds").asInt(),
+                JsonTrees.strings(root.path("causes")),
+                JsonTrees.strings(root.path("beside")))));
   }
 
   /**

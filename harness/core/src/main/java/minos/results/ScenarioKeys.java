@@ -23,6 +23,7 @@ final class ScenarioKeys {
           "about",
           "finding",
           "causes",
+          "beside",
           "failed",
           "runs",
           "rounds",

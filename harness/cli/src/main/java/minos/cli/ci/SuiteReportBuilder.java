@@ -31,6 +31,7 @@ public final class SuiteReportBuilder {
   private final Instant started = WallClock.now();
   private final String store;
   private final List<CaseReport> cases = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
 
   /**
    * Starts an empty report.
@@ -54,6 +55,11 @@ public final class SuiteReportBuilder {
     cases.add(acceptedBy.map(report::quarantinedBy).orElse(report));
   }
 
+  /** Adds a sentence that keeps the report from passing. */
+  public void addProblem(String sentence) {
+    problems.add(sentence);
+  }
+
   /**
    * Returns the report of the runs added so far. It counts as complete even if the runs were
    * stopped early, since they cannot be resumed.
@@ -61,10 +67,10 @@ public final class SuiteReportBuilder {
    * @param requestedRuns the number of runs that were requested
    */
   public SuiteReport report(int requestedRuns, Duration wallTime) {
-    List<String> problems =
-        cases.size() == requestedRuns
-            ? List.of()
-            : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
+    List<String> all = new ArrayList<>(problems);
+    if (cases.size() < requestedRuns) {
+      all.add("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
+    }
     return new SuiteReport(
             new SuiteReport.Request(
                 SUITE_NAME,
@@ -77,7 +83,7 @@ public final class SuiteReportBuilder {
             wallTime,
             /* complete= */ true,
             softwareVersions(),
-            problems,
+            all,
             List.copyOf(cases),
             FindingSummary.NONE)
         .withNotRunProblems();

@@ -1,6 +1,7 @@
 package minos.cli.run;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -15,6 +16,7 @@ import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.fault.schedule.FaultScript;
 import minos.outcome.Finding;
+import minos.report.Paint;
 import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
@@ -49,13 +51,16 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
    * @param runsMax the limit, which counts the runs that prove nothing, too
    * @param endsAtFailure whether the first violation ends the replay
    * @param isAccepted whether a finding belongs to another bug, which the user has accepted
+   * @param showsBeside the accepted findings behind which the failure is known to show
    */
   record Plan(
       IntFunction<RunRequest> requests,
+      Footprint footprint,
       ToIntFunction<Tally> passesNeeded,
       ToIntFunction<Tally> runsMax,
       boolean endsAtFailure,
-      Predicate<Finding> isAccepted) {}
+      Predicate<Finding> isAccepted,
+      Collection<String> showsBeside) {}
 
   /** How the runs have ended. */
   static final class Tally {
@@ -113,13 +118,11 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
   public Optional<Job<RunReport, Exception>> next(List<Job<RunReport, Exception>> running) {
     if (isDecided()
         || started >= plan.runsMax().applyAsInt(tally)
-        || tally.valid + running.size() >= plan.passesNeeded().applyAsInt(tally)) {
+        || tally.valid + running.size() >= plan.passesNeeded().applyAsInt(tally)
+        || !runner.hasRoom(plan.footprint(), running.size())) {
       return Optional.empty();
     }
     RunRequest request = plan.requests().apply(started);
-    if (!runner.hasRoom(Footprint.of(request.test(), request.system()), running.size())) {
-      return Optional.empty();
-    }
     // What other runs have tested would change the faults of a test without a script.
     StoreMemory memory =
         request.test().faults().script().isPresent()
@@ -146,19 +149,21 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     List<Finding> findings =
         report.outcome().distinctFindings().stream().filter(plan.isAccepted().negate()).toList();
     boolean hasOnlyAccepted = findings.isEmpty() && !report.outcome().findings().isEmpty();
-    // An accepted finding that ended nothing and left no doubt does not keep a run from passing.
-    boolean hasPassed =
-        validity == Validity.VALID
-            || (hasOnlyAccepted
-                && !report.test().get(RunOptions.FAIL_FAST)
-                && report.outcome().doubts().isEmpty());
+    boolean hasPassed = validity == Validity.VALID || (hasOnlyAccepted && hidesNothing(report));
+    String workload = report.test().clients().workload();
+    String note =
+        hasOnlyAccepted
+            ? "a quarantined finding"
+                + (hasPassed ? "" : ", which may hide the failure; the run does not count")
+            : findings.stream().findFirst().map(it -> it.title(it.identity(workload))).orElse("");
     console.say(
-        "%3d  %-16s %s%s"
+        "%3d  %-16s %s  %s"
             .formatted(
                 tally.runs() + 1,
                 validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
                 Durations.readable(nanos),
-                hasOnlyAccepted ? "  another finding, which is quarantined" : ""));
+                Paint.harmless(note))
+            .stripTrailing());
     if (!findings.isEmpty()) {
       explainIf(
           tally.failures.isEmpty() || (validity == Validity.INVALID && !tally.hasViolation()),
@@ -175,6 +180,20 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
       active.forEach(Job::stop);
       failedRun = Optional.of(report.finished().folder());
     }
+  }
+
+  /**
+   * Whether a run with only accepted findings would have shown the failure. One contradiction can
+   * mask another.
+   */
+  private boolean hidesNothing(RunReport report) {
+    String workload = report.test().clients().workload();
+    return report.outcome().doubts().isEmpty()
+        && report.outcome().distinctFindings().stream()
+            .filter(Finding::isSeenByClients)
+            .allMatch(it ->
+                !report.test().get(RunOptions.FAIL_FAST)
+                    && plan.showsBeside().contains(it.identity(workload).fingerprint()));
   }
 
   private void explainIf(boolean isFirstOfItsKind, RunReport report) {

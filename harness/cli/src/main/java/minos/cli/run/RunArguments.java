@@ -32,9 +32,9 @@ public final class RunArguments {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Number of runs, with consecutive seeds, as many at a time as fit (default:"
-              + " 1). Valid simulated runs keep only run.json, verdict.json,"
-              + " faults.json and figures.json: their seed reproduces the rest.")
+          "Number of runs, with consecutive seeds (default: 1). Simulated runs use all cores, and"
+              + " valid ones keep only run.json, verdict.json, faults.json and figures.json: their"
+              + " seed reproduces the rest.")
   private @Nullable Integer runCount;
 
   @Option(

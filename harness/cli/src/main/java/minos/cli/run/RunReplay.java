@@ -27,6 +27,7 @@ import minos.results.VerdictJson;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.series.ConfidenceInterval;
+import minos.run.series.Footprint;
 import minos.run.series.TestRunner;
 import minos.scenario.AcceptedFindings;
 import minos.scenario.TimedSearch;
@@ -38,7 +39,7 @@ import minos.scenario.TimedSearch;
  */
 record RunReplay(
     Console console, InstalledExtensions extensions, Optional<RunFolder> recorded, Path results) {
-  private static final int TRIES = 6;
+  private static final int TRIES = 4;
 
   /** Returns the exit code. */
   int run(Test plainTest, Optional<Integer> requestedTimes) throws Exception {
@@ -118,10 +119,12 @@ record RunReplay(
                         ways.get(number % ways.size())
                             .withNodeChecks(test.faults().checksNodes())
                             .with(RunOptions.FAIL_FAST, others.entries().isEmpty())),
+                Footprint.oneRealRunAtATime(test),
                 /* passesNeeded= */ any -> TRIES,
                 /* runsMax= */ any -> TRIES,
                 /* endsAtFailure= */ true,
-                it -> others.entryFor(it, workload).isPresent()));
+                it -> others.entryFor(it, workload).isPresent(),
+                own.stream().map(it -> it.identity(workload).fingerprint()).toList()));
     if (tally.hasViolation()) {
       console.say("it failed again");
       return ExitCode.INVALID;

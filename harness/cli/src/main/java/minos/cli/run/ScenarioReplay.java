@@ -16,7 +16,9 @@ import minos.execution.RunRequest;
 import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.results.Scenario;
+import minos.run.series.Footprint;
 import minos.scenario.AcceptedFindings;
+import minos.scenario.ScheduleSizeText;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -38,23 +40,26 @@ record ScenarioReplay(Console console, Scenario scenario) {
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
 
     String workload = first.test().clients().workload();
-    AcceptedFindings others = AcceptedFindings.of(first.system()).without(scenario.causes());
+    AcceptedFindings others =
+        AcceptedFindings.of(first.system()).without(scenario.measured().causes());
     // Without its causes, a scenario of an earlier version knows its bug only by the symptom.
     Predicate<Finding> isAccepted =
         it ->
             others.entryFor(it, workload).isPresent()
-                && !(scenario.causes().isEmpty() && isRecordedFinding(it));
+                && !(scenario.measured().causes().isEmpty() && isRecordedFinding(it));
     ReplayRuns.Tally tally =
         ReplayRuns.perform(
             console,
             new ReplayRuns.Plan(
                 number -> first.with(first.test().withSeed(first.test().seed() + number)),
+                Footprint.of(first.test(), first.system()),
                 passesNeeded,
                 // Spare runs make up for those that prove nothing, or git bisect would skip the
                 // commit.
                 soFar -> requestedRuns.orElseGet(() -> 3 * (soFar.valid + SPARE_RUNS)),
                 /* endsAtFailure= */ requestedRuns.isEmpty(),
-                isAccepted));
+                isAccepted,
+                scenario.measured().beside()));
     Validity validity = validity(tally, passesNeeded.applyAsInt(tally));
     printResult(tally, workload);
     if (validity == Validity.VALID
@@ -75,12 +80,11 @@ record ScenarioReplay(Console console, Scenario scenario) {
     if (findings.stream()
         .noneMatch(it ->
             isRecordedFinding(it)
-                || scenario.causes().contains(it.identity(workload).fingerprint()))) {
+                || scenario.measured().causes().contains(it.identity(workload).fingerprint()))) {
       findings.stream()
           .map(Finding::title)
           .distinct()
-          .forEach(
-              title -> console.say("but it is not the recorded finding: " + Paint.harmless(title)));
+          .forEach(title -> console.say("it now shows as: " + Paint.harmless(title)));
     }
   }
 
@@ -140,9 +144,9 @@ record ScenarioReplay(Console console, Scenario scenario) {
             .max(new BigDecimal("0.01"));
     return String.format(
         Locale.ROOT,
-        "%s: if the bug were still there, %d runs%s would pass with a chance of at most %s %%%s",
+        "%s: if the bug were still there, %s%s would pass with a chance of at most %s %%%s",
         counts,
-        valid,
+        ScheduleSizeText.pluralize(valid, "run"),
         tally.validRounds > valid ? " with " + tally.validRounds + " rounds" : "",
         percentRoundedUp.toPlainString(),
         unknownNote);

@@ -23,6 +23,7 @@ import minos.execution.RunRequest;
 import minos.fault.FaultUnavailableException;
 import minos.fault.NamedFaults;
 import minos.generate.Seed;
+import minos.outcome.Doubt;
 import minos.outcome.Finding;
 import minos.outcome.Headline;
 import minos.quarantine.Quarantine;
@@ -37,6 +38,7 @@ import minos.run.Test;
 import minos.run.series.TestRunner;
 import minos.scenario.AcceptedFindings;
 import minos.suite.CaseRunResult;
+import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 import minos.time.Durations;
 import minos.time.WallClock;
@@ -125,7 +127,11 @@ public final class TestLauncher {
     ConsoleRuns runs = new ConsoleRuns(console, runner);
     if (runCount > 1) {
       executeMany(request, runs, cases, runner);
-      return finish(cases, runner);
+      SuiteReport report = finish(cases, runner);
+      if (report.count(CaseStatus.QUARANTINED) > 0) {
+        report.problems().forEach(problem -> console.say("problem: " + Paint.harmless(problem)));
+      }
+      return report.verdict().exitCode();
     }
     try {
       runs.repeat(
@@ -147,19 +153,20 @@ public final class TestLauncher {
             request.test(),
             CaseRunResultFactory.of(e, run.system(), runner.elapsedNanos()),
             /* acceptedBy= */ Optional.empty());
-        int unused = finish(cases, runner);
+        SuiteReport unused = finish(cases, runner);
       }
       throw e;
     }
-    return finish(cases, runner);
+    return finish(cases, runner).verdict().exitCode();
   }
 
-  private int finish(SuiteReportBuilder cases, TestRunner runner) throws FileAccessException {
+  private SuiteReport finish(SuiteReportBuilder cases, TestRunner runner)
+      throws FileAccessException {
     SuiteReport report = cases.report(runCount, Duration.ofNanos(runner.elapsedNanos()));
     if (arguments.reports.isRequested()) {
       arguments.reports.write(report, arguments.results.folder(), console);
     }
-    return report.verdict().exitCode();
+    return report;
   }
 
   private void printReport(RunReport report, AcceptedFindings accepted) {
@@ -199,6 +206,14 @@ public final class TestLauncher {
                   report, first.system().storeName(), first.resultsFolder(), nanos);
           Optional<Quarantine> entry = accepted.entryFor(result);
           cases.add(report.test(), result, entry);
+          // A quarantine accepts a finding, not what else is wrong with its run.
+          report.outcome().doubtsToReport().stream()
+              .filter(doubt -> entry.isPresent() && doubt.rank() != Doubt.Rank.HINT)
+              .findFirst()
+              .ifPresent(doubt ->
+                  cases.addProblem(
+                      "Seed %d is unknown beside its quarantined finding: %s"
+                          .formatted(report.test().seed(), doubt.reason())));
           printer.print(report, nanos, entry);
           if (report.outcome().validity() != Validity.VALID) {
             reportedRuns.add(report.finished().folder().path());

@@ -52,7 +52,12 @@ class ScenarioReplayTest {
       int roundsBefore, int roundsNow, int runs) {
     Scenario threeOfFour =
         new Scenario(
-            List.of(), minos.run.Test.of(OPTIONS), 3, 4, Optional.empty(), roundsBefore, List.of());
+            List.of(),
+            minos.run.Test.of(OPTIONS),
+            3,
+            4,
+            Optional.empty(),
+            new Scenario.Measured(roundsBefore, List.of(), List.of()));
     ReplayRuns.Tally first = tally(1, 0);
     first.validRounds = roundsNow;
 
@@ -120,7 +125,12 @@ class ScenarioReplayTest {
 
   private static Scenario scenario(int failedOfTen) {
     return new Scenario(
-        List.of(), minos.run.Test.of(OPTIONS), failedOfTen, 10, Optional.empty(), 0, List.of());
+        List.of(),
+        minos.run.Test.of(OPTIONS),
+        failedOfTen,
+        10,
+        Optional.empty(),
+        Scenario.Measured.NONE);
   }
 
   @Test
@@ -137,7 +147,7 @@ class ScenarioReplayTest {
                 3,
                 4,
                 Optional.empty())
-            .withMeasurements(9, List.of("ad1c7dca"));
+            .with(new Scenario.Measured(9, List.of("ad1c7dca"), List.of("1e3ff2c1")));
 
     assertEquals(
         Optional.of(scenario),
@@ -178,8 +188,7 @@ class ScenarioReplayTest {
                 1,
                 1,
                 Optional.empty(),
-                0,
-                List.of())
+                Scenario.Measured.NONE)
             .toJson();
 
     assertEquals(PowerLossRule.LINUX, rule(Files.writeString(folder.resolve("new"), json)));

@@ -15,4 +15,13 @@ public record Footprint(String store, boolean isSimulated, boolean canShare) {
     return new Footprint(
         system.storeName(), test.isSimulated(), system.runsSideBySide(test.deployment().world()));
   }
+
+  /**
+   * For commands that have no option for the number of runs at a time. Real servers may have a
+   * fixed port or folder that their description does not tell, and two clusters would then
+   * contradict each other.
+   */
+  public static Footprint oneRealRunAtATime(Test test) {
+    return new Footprint("", test.isSimulated(), /* canShare= */ false);
+  }
 }

@@ -52,11 +52,11 @@ public final class ProcessWorld implements StoreWorld {
     return World.PROCESS;
   }
 
+  /** Servers without ports of their own have fixed ones, or share files. */
   @Override
   public boolean canRunInParallel(StoreDescription store) {
-    return store.roles().stream()
-        .flatMap(role -> role.server().ports().stream())
-        .noneMatch(ProcessWorld::hasFixedNumber);
+    var ports = store.roles().stream().flatMap(role -> role.server().ports().stream()).toList();
+    return !ports.isEmpty() && ports.stream().noneMatch(ProcessWorld::hasFixedNumber);
   }
 
   /**
