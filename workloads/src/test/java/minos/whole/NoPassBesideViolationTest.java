@@ -14,7 +14,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.EmbeddedCommandLine;
+import minos.cli.InstalledExtensions;
 import minos.cluster.StoreEvent;
+import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.results.RunFolder;
@@ -124,6 +126,22 @@ class NoPassBesideViolationTest {
     assertTrue(
         minos(2, "", replayOf(test, pause.lastingUntil(Set.of(StoreEvent.Kind.LEADER))))
             .contains("had no election"));
+  }
+
+  @Test
+  void runs_no_two_clusters_side_by_side_whose_servers_have_no_ports_of_their_own()
+      throws Exception {
+    String fixed = STORE.replace("ports: [client]\n", "").replace("{client}", "18770");
+
+    assertTrue(runsSideBySide(STORE));
+    assertFalse(runsSideBySide(fixed));
+  }
+
+  private boolean runsSideBySide(String text) throws Exception {
+    Path file = Files.writeString(folder.resolve(text.hashCode() + ".yaml"), text);
+    return InstalledExtensions.fromClassPath()
+        .system("exec", List.of(file.toString()))
+        .runsSideBySide(World.PROCESS);
   }
 
   private List<String> replayOf(minos.run.Test test, FaultScript.Entry fault) throws IOException {

@@ -90,12 +90,12 @@ final class OutcomeJson {
             .collect(
                 Collectors.partitioningBy(part -> part.checker().equals(RunCheck.RUN.label())));
     List<Verdict> ofRun = parts.getOrDefault(true, List.of());
-    if (ofRun.isEmpty()) {
-      // The cluster did not start.
-      return Outcome.aborted(
-          verdict.reasons().stream().findFirst().orElse("The run has no verdict."));
-    }
-    Outcome outcome = readRun(ofRun.getFirst(), root);
+    // Without that part, the cluster did not start.
+    Outcome outcome =
+        ofRun.isEmpty()
+            ? Outcome.aborted(
+                verdict.reasons().stream().findFirst().orElse("The run has no verdict."))
+            : readRun(ofRun.getFirst(), root);
     for (Verdict history : parts.getOrDefault(false, List.of())) {
       List<Finding> findings =
           history.validity() == Validity.INVALID
@@ -107,7 +107,7 @@ final class OutcomeJson {
               .withFindings(outcome.findings());
     }
     // Never better than the file says.
-    return outcome.validity() == verdict.validity()
+    return outcome.validity().and(verdict.validity()) == outcome.validity()
         ? outcome
         : outcome.withCheckResult(RunCheck.RUN, verdict);
   }
