@@ -19,6 +19,7 @@ import minos.history.JavaValue;
 import minos.history.Operation;
 import minos.model.CellModel;
 import minos.model.DerivedModel;
+import minos.model.Elements;
 import minos.model.Model;
 import minos.model.OneValue;
 import org.jspecify.annotations.Nullable;
@@ -193,12 +194,14 @@ public final class ValueSourceCheck {
         Reason.format(
             "%s, which no operation, not even one of unknown outcome, had written by then.",
             finding(reader, cell, value));
-    return new Counterexample(
-        read,
-        /* possible= */ List.of(),
-        model instanceof OneValue && suffixLengths.isEmpty() && staleness == 0
-            ? new Certificate.UnwrittenValue(read, value.content, /* writes= */ List.of())
-            : new Certificate.InProse("unwritten value", List.of(read), why, /* isTitled= */ true));
+    Certificate certificate =
+        new Certificate.InProse("a value out of nowhere", List.of(read), why, /* isTitled= */ true);
+    if (staleness == 0 && model instanceof Elements) {
+      certificate = new Certificate.UnwrittenValue(read, cell.name, /* writes= */ List.of());
+    } else if (staleness == 0 && model instanceof OneValue && suffixLengths.isEmpty()) {
+      certificate = new Certificate.UnwrittenValue(read, value.content, /* writes= */ List.of());
+    }
+    return new Counterexample(read, /* possible= */ List.of(), certificate);
   }
 
   private Counterexample stale(

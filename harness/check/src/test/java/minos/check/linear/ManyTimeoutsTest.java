@@ -91,7 +91,7 @@ class ManyTimeoutsTest {
       history.invoke(0, "get", null).ok(0, read);
 
       assertViolation(
-          read.equals("a") ? "stale read: " : "unwritten value: ",
+          read.equals("a") ? "stale read: " : "a value out of nowhere: ",
           Models.named("append-returns-old").orElseThrow(),
           history);
     }
