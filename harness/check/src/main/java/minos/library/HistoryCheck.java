@@ -12,6 +12,7 @@ import minos.check.Verdict;
 import minos.check.Verdicts;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.linear.WitnessSearch;
 import minos.history.Columns;
 import minos.history.History;
 import minos.history.Operation;
@@ -117,7 +118,9 @@ public final class HistoryCheck {
                         "isolation level",
                         name,
                         Isolation.all().stream().map(Isolation::name).toList())));
-    return history -> explicitChoice(new IsolationChecker(level), AssumedModel.TRANSACTIONS);
+    return history ->
+        explicitChoice(
+            new IsolationChecker(level).trying(WitnessSearch::briefly), AssumedModel.TRANSACTIONS);
   }
 
   static List<ChosenChecker> explicitChoice(Checker checker, String model) {

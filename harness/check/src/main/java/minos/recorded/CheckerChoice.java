@@ -11,6 +11,7 @@ import minos.check.FallbackChecker;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.linear.Linearizability;
+import minos.check.linear.WitnessSearch;
 import minos.history.Columns;
 import minos.history.JsonValueNormalizer;
 import minos.model.Model;
@@ -81,7 +82,9 @@ public record CheckerChoice(
     }
     Optional<Isolation> level = ModelInference.isolation(columns, test);
     if (level.isPresent()) {
-      Checker checker = new IsolationChecker(level.get(), txnInitialValue(columns), nilReads);
+      Checker checker =
+          new IsolationChecker(level.get(), txnInitialValue(columns), nilReads)
+              .trying(WitnessSearch::briefly);
       boolean isLevelFromJepsen = level.equals(test.isolation());
       return List.of(ChosenChecker.ofTransactions(checker, isLevelFromJepsen));
     }
@@ -151,7 +154,8 @@ public record CheckerChoice(
       // Cycle detection takes linear time if each value was written once.
       Checker txnChecker =
           new IsolationChecker(
-              Isolation.STRICT_SERIALIZABLE, registers.initialValue(), registers.nilReads());
+                  Isolation.STRICT_SERIALIZABLE, registers.initialValue(), registers.nilReads())
+              .trying(WitnessSearch::briefly);
       return new FallbackChecker(base.name(), List.of(txnChecker, parallel));
     }
     return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;

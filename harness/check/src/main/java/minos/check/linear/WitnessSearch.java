@@ -13,6 +13,7 @@ import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.CountedMismatches;
 import minos.check.proof.Witness;
 import minos.check.proof.WitnessCheck;
+import minos.check.refute.ValueSourceCheck;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.SearchBudget;
 import minos.check.special.OrderFinder;
@@ -20,6 +21,7 @@ import minos.check.special.register.MismatchOrderFinder;
 import minos.history.Columns;
 import minos.history.Operation;
 import minos.model.MismatchCalls;
+import minos.model.Model;
 
 /**
  * Finds a linearization (a witness) of a linearizable object, with the same algorithm that gave the
@@ -30,6 +32,35 @@ import minos.model.MismatchCalls;
  */
 public record WitnessSearch(
     CallsByObject callsByObject, int key, SearchBudget budget, boolean onlySearch) {
+
+  private static final int BASE_BRIEF_STEPS = 500_000;
+  private static final int BRIEF_STEPS_PER_CALL = 100;
+
+  /** Soon ends a brief search in a long history that is not linearizable. */
+  private static final long BRIEF_BYTES_MAX = 128 << 20;
+
+  /**
+   * Returns a function that searches briefly for the order of an object's operations, for a checker
+   * that verifies the order itself and has other means if none is found.
+   */
+  public static IntFunction<Optional<int[]>> briefly(
+      Model<?> model, Columns columns, Budget budget) {
+    CallsByObject callsByObject = new CallsByObject(model, columns);
+    long memoryBytes = Math.min(budget.limits().memoryBytes(), BRIEF_BYTES_MAX);
+    SearchBudget shared = new SearchBudget(budget.time().toNanos() / 2, budget, memoryBytes);
+    return key -> {
+      try {
+        SearchInput input = callsByObject.searchInput(key);
+        long steps = BASE_BRIEF_STEPS + (long) BRIEF_STEPS_PER_CALL * input.calls().size();
+        return ValueSourceCheck.find(model, input.calls()).isPresent()
+            ? Optional.empty()
+            : new WitnessSearch(callsByObject, key, shared.limitedTo(steps), /* onlySearch= */ true)
+                .bySearch(input);
+      } catch (IllegalArgumentException e) {
+        return Optional.empty(); // The other checker may know more forms of operations.
+      }
+    };
+  }
 
   /** Merges the linearizations of all objects into one order; empty if time or memory ran out. */
   public static Optional<List<Operation>> linearizeHistory(

@@ -50,7 +50,8 @@ class ManyTimeoutsTest {
 
   @Test
   void transactions_that_repeat_values_are_serializable() {
-    Checker checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE);
+    Checker checker =
+        new IsolationChecker(Isolation.STRICT_SERIALIZABLE).trying(WitnessSearch::briefly);
 
     assertEquals(Validity.VALID, check(checker, correct(subject("multi-register"))).validity());
   }

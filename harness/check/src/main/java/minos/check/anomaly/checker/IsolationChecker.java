@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.check.Budget;
@@ -18,15 +20,12 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.transaction.InitialValues;
 import minos.check.anomaly.transaction.TransactionParser;
 import minos.check.anomaly.transaction.Transactions;
-import minos.check.calls.CallsByObject;
 import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
-import minos.check.refute.ValueSourceCheck;
-import minos.check.search.LinearizationSearch;
-import minos.check.search.SearchBudget;
 import minos.history.Columns;
 import minos.history.Operation;
+import minos.model.Model;
 import minos.model.MultiRegister;
 import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +38,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IsolationChecker implements Checker {
   private static final int SEARCHED_REGISTERS_MAX = 64;
-  private static final int BASE_SEARCH_STEPS = 500_000;
-  private static final int SEARCH_STEPS_PER_TRANSACTION = 100;
-
-  /** Soon ends the search in a long history that is not strictly serializable. */
-  private static final long SEARCH_BYTES_MAX = 128 << 20;
 
   private final Isolation isolation;
   private final InitialValues initialValues;
+  private final OrderFinder orderFinder;
+
+  /** A search by states that may find a strictly serializable order. */
+  public interface OrderFinder {
+    /** Returns a function from a database's number to its operations in that order, if found. */
+    IntFunction<Optional<int[]>> of(Model<?> registers, Columns columns, Budget budget);
+  }
 
   public IsolationChecker(Isolation isolation) {
     this(isolation, /* initial= */ null, NilReads.ABSENT);
@@ -58,8 +59,22 @@ public final class IsolationChecker implements Checker {
    * @param initial one value for all registers (null for nil), or a map from register name to value
    */
   public IsolationChecker(Isolation isolation, @Nullable Object initial, NilReads nilReads) {
+    this(
+        isolation,
+        new InitialValues(initial, nilReads),
+        (registers, columns, budget) -> key -> Optional.empty());
+  }
+
+  private IsolationChecker(
+      Isolation isolation, InitialValues initialValues, OrderFinder orderFinder) {
     this.isolation = isolation;
-    initialValues = new InitialValues(initial, nilReads);
+    this.initialValues = initialValues;
+    this.orderFinder = orderFinder;
+  }
+
+  /** Returns a copy that first asks the finder if values repeat on a few registers. */
+  public IsolationChecker trying(OrderFinder finder) {
+    return new IsolationChecker(isolation, initialValues, finder);
   }
 
   @Override
@@ -73,15 +88,13 @@ public final class IsolationChecker implements Checker {
   public IsolationChecker withoutRealTime() {
     return isolation.order() == Isolation.Order.REALTIME
         ? new IsolationChecker(
-            new Isolation(isolation.level(), Isolation.Order.SESSION),
-            initialValues.initial(),
-            initialValues.nilReads())
+            new Isolation(isolation.level(), Isolation.Order.SESSION), initialValues, orderFinder)
         : this;
   }
 
   /** Returns a copy of this checker for registers with the given initial value. */
   public IsolationChecker withInitialValue(Object value) {
-    return new IsolationChecker(isolation, value, initialValues.nilReads());
+    return new IsolationChecker(isolation, value, initialValues.nilReads()).trying(orderFinder);
   }
 
   /**
@@ -92,38 +105,37 @@ public final class IsolationChecker implements Checker {
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
     MultiRegister registers = new MultiRegister(initialValues.initial(), initialValues.nilReads());
-    CallsByObject databases = new CallsByObject(registers, columns);
-    SearchBudget searchBudget =
-        new SearchBudget(
-            budget.time().toNanos() / 2,
-            budget,
-            Math.min(budget.limits().memoryBytes(), SEARCH_BYTES_MAX));
+    IntFunction<Optional<int[]>> orders = orderFinder.of(registers, columns, budget);
+    Columns.ByKey byKey = columns.byKey();
     List<Verdict> verdicts = new ArrayList<>();
     for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
       Object keyName = columns.keyAt(keyIndex);
+      int database = keyIndex;
+      int[] operations = byKey.operationsOf(keyIndex).toArray();
       String checkerName = keyName == null ? name() : name() + " key " + keyName;
       verdicts.add(
           isTimedOut.getAsBoolean()
               ? Verdict.unknown(checkerName, UniqueValueHistoryChecker.TIMEOUT_REASON)
-              : checkDatabase(checkerName, databases, keyIndex, searchBudget, isTimedOut));
+              : checkDatabase(
+                  checkerName, columns, operations, () -> orders.apply(database), isTimedOut));
     }
     return verdicts.size() == 1 ? verdicts.getFirst() : Verdict.of(name(), verdicts);
   }
 
   private Verdict checkDatabase(
       String name,
-      CallsByObject databases,
-      int key,
-      SearchBudget budget,
+      Columns columns,
+      int[] operations,
+      Supplier<Optional<int[]>> order,
       BooleanSupplier isTimedOut) {
     try {
       Transactions transactions =
           TransactionParser.parse(
-              databases.columns(), databases.operations(key), initialValues, /* noun= */ "txn");
+              columns, IntStream.of(operations), initialValues, /* noun= */ "txn");
       if (!transactions.hasReads()) {
         return Verdict.unknown(name, "Not checked: no committed transaction reads.");
       }
-      return hasLinearization(transactions, databases, key, budget)
+      return columns.hasRealTime() && hasLinearization(transactions, operations, order)
           ? Verdict.valid(name)
           : checkDatabase(name, transactions, isTimedOut);
     } catch (IllegalArgumentException e) {
@@ -137,28 +149,14 @@ public final class IsolationChecker implements Checker {
    * those are small if there are few registers.
    */
   private boolean hasLinearization(
-      Transactions transactions, CallsByObject databases, int key, SearchBudget budget) {
+      Transactions transactions, int[] operations, Supplier<Optional<int[]>> order) {
     if (!transactions.hasRepeatedValues()
         || transactions.hasListValues()
-        || transactions.keyCount() > SEARCHED_REGISTERS_MAX
-        || !databases.columns().hasRealTime()) {
+        || transactions.keyCount() > SEARCHED_REGISTERS_MAX) {
       return false;
     }
-    Optional<int[]> order;
-    try {
-      CallsByObject.SearchInput input = databases.searchInput(key);
-      if (ValueSourceCheck.find(databases.model(), input.calls()).isPresent()) {
-        return false;
-      }
-      long steps = BASE_SEARCH_STEPS + (long) SEARCH_STEPS_PER_TRANSACTION * transactions.size();
-      order =
-          LinearizationSearch.findOrder(input.calls(), input.transitions(), budget.limitedTo(steps))
-              .map(input.calls()::operationNumbers);
-    } catch (IllegalArgumentException e) {
-      return false; // The model knows fewer forms of transactions than the parser.
-    }
-    int[] operations = databases.operations(key).toArray();
     return order
+        .get()
         .map(found -> IntStream.of(found).map(op -> Arrays.binarySearch(operations, op)).toArray())
         .filter(found -> UniqueValueHistoryChecker.acceptsSerial(transactions, isolation, found))
         .isPresent();

@@ -10,6 +10,7 @@ import minos.check.ComposedChecker;
 import minos.check.aggregate.AggregateChecks;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.linear.WitnessSearch;
 import minos.check.weaker.BoundedStaleness;
 import minos.check.weaker.SequentialConsistency;
 import minos.cli.BadArguments;
@@ -163,7 +164,10 @@ final class ConsistencyOptions {
    * @param initial the initial value of registers in transactions
    */
   Checker checker(@Nullable Object initial, NilReads nilReads) {
-    return withAggregates(isolation().map(level -> new IsolationChecker(level, initial, nilReads)));
+    return withAggregates(
+        isolation()
+            .map(level ->
+                new IsolationChecker(level, initial, nilReads).trying(WitnessSearch::briefly)));
   }
 
   /**

@@ -15,6 +15,7 @@ import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
 import minos.check.anomaly.transaction.TransactionSteps;
 import minos.check.linear.Linearizability;
+import minos.check.linear.WitnessSearch;
 import minos.check.proof.Reasons;
 import minos.cli.check.verdict.HistoryChecker.CheckResult;
 import minos.history.Columns;
@@ -131,7 +132,10 @@ public record ViolationHints(
       return Optional.empty();
     }
     return Stream.of("serializable", "snapshot-isolation", "read-committed", "read-uncommitted")
-        .filter(level -> passes(new IsolationChecker(Isolation.named(level).orElseThrow())))
+        .filter(level ->
+            passes(
+                new IsolationChecker(Isolation.named(level).orElseThrow())
+                    .trying(WitnessSearch::briefly)))
         .findFirst()
         .map(level ->
             "If Jepsen tested a weaker level, name it: with --consistency %s the history is valid."
