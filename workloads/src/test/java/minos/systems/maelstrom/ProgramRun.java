@@ -53,7 +53,13 @@ public record ProgramRun(Verdict verdict, RunResult result) {
   public static ProgramRun of(
       SystemUnderTest system, String name, List<String> words, int nodes, String faults, long seed)
       throws Exception {
-    return of(system, name, words, nodes, faults, seed, RunTimeouts.DEFAULT);
+    return of(system, name, words, nodes, faults, seed, RunTimeouts.DEFAULT, CONCURRENCY);
+  }
+
+  /** One client at one node, so that no overlapping write can explain an answer. */
+  public static ProgramRun ofOneClient(SystemUnderTest system, String name, List<String> words)
+      throws Exception {
+    return of(system, name, words, 1, "none", 1, RunTimeouts.DEFAULT, 1);
   }
 
   /**
@@ -69,7 +75,8 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         1,
         "none",
         1,
-        new RunTimeouts(patience, patience, patience, true));
+        new RunTimeouts(patience, patience, patience, true),
+        CONCURRENCY);
   }
 
   private static ProgramRun of(
@@ -79,7 +86,8 @@ public record ProgramRun(Verdict verdict, RunResult result) {
       int nodes,
       String faults,
       long seed,
-      RunTimeouts limits)
+      RunTimeouts limits,
+      int clients)
       throws Exception {
     Workload workload = workload(name);
     minos.run.Test test =
@@ -87,7 +95,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
             new Deployment(system.name(), World.PROCESS, nodes, List.of(), "")
                 .running(words)
                 .numberedFrom(system.firstNode()),
-            new ClientPlan(name, CONCURRENCY, 200, KEYS),
+            new ClientPlan(name, clients, 200, KEYS),
             new FaultSelection(
                 faults.equals("none") ? List.of() : List.of(faults.split(",")),
                 Optional.empty(),
@@ -104,7 +112,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
       RunResult result = new Runner(plan, cluster, time, history::add, status -> {}).run();
       Verdict verdict =
           workload
-              .checker(new Workload.Options(KEYS, CONCURRENCY, seed))
+              .checker(new Workload.Options(KEYS, clients, seed))
               .check(new History(history), new Budget(PATIENCE, time::nanos));
       return new ProgramRun(verdict, result);
     }

@@ -173,8 +173,7 @@ cas: {command: "sh -c 'exit 3' {key} {old} {new}", %s}
                 .formatted(rules));
 
     ProgramRun run =
-        ProgramRun.of(
-            new ExecSystem().bringing(List.of(file)), "register", List.of(file), 1, "none", 1);
+        ProgramRun.ofOneClient(new ExecSystem().bringing(List.of(file)), "register", List.of(file));
 
     assertEquals(expected, run.verdict().validity(), run.verdict()::toString);
   }
