@@ -6,6 +6,7 @@ import java.util.stream.LongStream;
 import minos.cluster.Mishap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
+import minos.history.Op;
 import minos.history.Operation;
 
 /**
@@ -53,6 +54,12 @@ public record FailedRun<R>(
         .map(Reduction::schedule)
         .filter(it -> !it.faults().isEmpty())
         .toList();
+  }
+
+  /** Whether one of several nodes has led, so that another may lead in the next run. */
+  boolean hasElectedLeader() {
+    return schedule.nodeCount() > 1
+        && history.ops().stream().anyMatch(op -> op.isByNemesis() && op.f().equals(Op.LEADERS));
   }
 
   /** Returns a copy that replays the recorded operations instead of generating new ones. */

@@ -77,8 +77,8 @@ public final class RealTrials<R> implements Trials {
    * Creates the trials for a recorded failure.
    *
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
-   *     with faults or several nodes generates new operations, because the recorded ones would go
-   *     to the wrong node if another node becomes leader
+   *     with faults or a leader generates new operations, because the recorded ones would go to the
+   *     wrong node if another node becomes leader
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
@@ -105,7 +105,7 @@ public final class RealTrials<R> implements Trials {
     RunSchedule current = smallest.schedule();
     boolean generatesOperations =
         recorded.schedule().generatedLoadDuration().isPresent()
-            || (!keepsOperations && (current.nodeCount() > 1 || !current.faults().isEmpty()));
+            || (!keepsOperations && (recorded.hasElectedLeader() || !current.faults().isEmpty()));
     if (generatesOperations) {
       return hasReproduced()
           ? List.of()

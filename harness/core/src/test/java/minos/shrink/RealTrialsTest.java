@@ -259,16 +259,31 @@ class RealTrialsTest {
 
   @Test
   void sends_no_recorded_operations_to_nodes_of_which_another_may_lead() {
-    RunSchedule least =
-        shrinkWith(
-                LONG,
-                WHOLE.withFaults(List.of()),
-                false,
-                schedule -> new Immediate(schedule, it -> true))
-            .smallest()
-            .schedule();
+    RunSchedule calm = WHOLE.withFaults(List.of());
+    History led =
+        new History(
+            List.of(
+                new Op(0, 0, Op.NEMESIS, Op.Type.INFO, Op.LEADERS, null, List.of("n1"), Map.of())));
 
-    assertTrue(least.generatedLoadDuration().isPresent(), least::toString);
+    assertTrue(generatesLoad(new FailedRun<>(calm, led, List.of(), List.of(), List.of(), "")));
+    assertFalse(generatesLoad(failed(calm, "")));
+  }
+
+  private static boolean generatesLoad(FailedRun<String> run) {
+    var trials =
+        new RealTrials<>(
+            run,
+            false,
+            Footprint.SIMULATED,
+            new TestRunner(1),
+            it -> new Immediate(it, any -> true),
+            RealTrials.Listener.NONE);
+    return trials
+        .reductionsToLikelyCauses()
+        .getFirst()
+        .schedule()
+        .generatedLoadDuration()
+        .isPresent();
   }
 
   @Test
