@@ -92,6 +92,20 @@ class NoPassBesideViolationTest {
   }
 
   @Test
+  void accepts_frequent_values_out_of_nowhere_but_no_dropped_write_behind_them()
+      throws IOException {
+    quarantine = "{finding: 1e3ff2c1, owner: a, reason: b, expires: 2999-01-01}";
+
+    assertTrue(suite(2, "garbage").contains(": 1 quarantined;"));
+    assertTrue(suite(1, "garbage drop").contains(": 1 violation;"));
+
+    Files.writeString(folder.resolve(description), STORE + "quarantine: [" + quarantine + "]");
+    assertTrue(run(1, "garbage drop", "--runs=2").contains("2 invalid"));
+    // Behind them, a bug has the fingerprint that it has alone.
+    assertTrue(run(1, "garbage stale").contains(STALE_READS));
+  }
+
+  @Test
   @Tag("nightly")
   void is_like_shrink_and_replay_which_confirm_the_fix_of_one_bug_beside_an_accepted_one()
       throws IOException {

@@ -11,6 +11,7 @@ with open("bugs") as file:
     bugs = file.read().split()
 values = {}
 reads, writes, polls = itertools.count(1), itertools.count(1), itertools.count(1)
+answers = itertools.count(0)
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -26,6 +27,8 @@ class Handler(BaseHTTPRequestHandler):
         versions = values.get(self.path, [])
         if "stale" in bugs and len(versions) > 1 and next(reads) % 7 == 0:
             versions = versions[:-1]
+        if "garbage" in bugs and versions and next(answers) % 2 == 0:
+            return self.reply(200, b"1234567")
         return self.reply(200, versions[-1]) if versions else self.reply(404)
 
     def do_PUT(self):

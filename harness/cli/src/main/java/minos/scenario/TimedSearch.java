@@ -127,11 +127,12 @@ public final class TimedSearch implements ShrinkSearch {
     Limits limits = new Limits(timeLimit, Limits.DEFAULT.memoryBytes());
     Checker checker =
         RunChecker.of(workload, recorded.testWithoutUnusedBallast().workloadOptions());
-    Verdict verdict = new TimedCheck(limits).check(recorded.history(), checker).verdict();
+    TimedCheck timedCheck = new TimedCheck(limits);
+    Verdict verdict = timedCheck.check(recorded.history(), checker).verdict();
     // If the recheck finds nothing, it may have had less time than the run's own check.
     Outcome outcome =
         verdict.validity() == Validity.INVALID
-            ? recorded.outcome().withHistoryVerdict(verdict, recorded.history().operations())
+            ? timedCheck.addTo(recorded.outcome(), recorded.history(), verdict, checker)
             : recorded.outcome();
     return outcome.distinctFindings();
   }

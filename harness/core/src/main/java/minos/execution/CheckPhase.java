@@ -22,6 +22,7 @@ import minos.history.read.HistoryReader;
 import minos.log.MinosLog;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
+import minos.outcome.UnwrittenValues;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
@@ -47,7 +48,14 @@ final class CheckPhase {
   private volatile boolean checking;
   private volatile boolean stopRequested;
 
-  record CheckedHistory(History history, Verdict verdict, long checkNanos) {}
+  /** A history with its verdict, and with another violation if one is behind wrong values. */
+  record CheckedHistory(
+      History history, Verdict verdict, Optional<UnwrittenValues.Rest> rest, long checkNanos) {
+    Outcome addTo(Outcome outcome) {
+      Outcome whole = outcome.withHistoryVerdict(verdict, history.operations());
+      return rest.map(it -> whole.withFindingsOfRest(it.outcome())).orElse(whole);
+    }
+  }
 
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
@@ -95,13 +103,9 @@ final class CheckPhase {
               .withDoubts(AntithesisAssertions.lostOutputDoubts(logs))
               .withDoubts(RunTrustCheck.conditionalWriteDoubts(checked.history().operations()));
     }
-    outcome =
-        outcome
-            .mapStrings(Masker::maskOutput)
-            .withHistoryVerdict(checked.verdict(), checked.history().operations());
+    outcome = checked.addTo(outcome.mapStrings(Masker::maskOutput));
     RunLineage lineage =
-        new RunLineage(
-            folder, loadResult, checked.history(), outcome, request.runnableTest().workload());
+        new RunLineage(folder, loadResult, checked, outcome, request.runnableTest().workload());
     outcome = lineage.explainedOutcome();
     Coverage coverage =
         withLateGaps(loadResult.coverage(), assertions, lineage)
@@ -214,14 +218,19 @@ final class CheckPhase {
                 .map(it -> Verdict.unknown(checker.name(), it.advice()))
                 .orElse(verdict);
       }
-      return new CheckedHistory(history, verdict, timed.elapsedNanos());
+      return new CheckedHistory(
+          history,
+          verdict,
+          timedCheck.findRest(history, verdict, workloadChecker),
+          timed.elapsedNanos());
     } catch (HistoryTooLongException e) {
       String why = "No operations are shown: " + e.getMessage() + ".";
       Verdict verdict =
           live.map(liveChecker -> liveChecker.fallbackVerdict(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
-      return new CheckedHistory(new History(List.of()), verdict, /* checkNanos= */ 0);
+      return new CheckedHistory(
+          new History(List.of()), verdict, /* rest= */ Optional.empty(), /* checkNanos= */ 0);
     }
   }
 

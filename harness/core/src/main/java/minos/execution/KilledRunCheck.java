@@ -39,9 +39,7 @@ public final class KilledRunCheck {
             .checkHistory(folder, /* live= */ Optional.empty());
     History history = checked.history();
     Outcome outcome =
-        stored
-            .orElse(Outcome.aborted("Minos was killed during this run."))
-            .withHistoryVerdict(checked.verdict(), history.operations());
+        checked.addTo(stored.orElse(Outcome.aborted("Minos was killed during this run.")));
     if (outcome.validity() != Validity.INVALID) {
       return Optional.empty();
     }
@@ -59,7 +57,7 @@ public final class KilledRunCheck {
               /* liveChecker= */ Optional.empty(),
               new SightingLog());
       outcome =
-          new RunLineage(folder, load, history, outcome, request.runnableTest().workload())
+          new RunLineage(folder, load, checked, outcome, request.runnableTest().workload())
               .explainedOutcome();
       folder.write("faults.json", FaultsJson.toJson(faults));
     }

@@ -20,6 +20,7 @@ import minos.outcome.Cause;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
+import minos.outcome.UnwrittenValues;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.results.RunFolder;
@@ -38,10 +39,17 @@ final class RunLineage {
   private final Sight sight;
   private final SightingLog sightings;
   private final Outcome outcome;
+  private final Optional<UnwrittenValues.Rest> rest;
 
   RunLineage(
-      RunFolder folder, LoadPhase.Result load, History history, Outcome outcome, Workload workload)
+      RunFolder folder,
+      LoadPhase.Result load,
+      CheckPhase.CheckedHistory checked,
+      Outcome outcome,
+      Workload workload)
       throws FileAccessException {
+    History history = checked.history();
+    this.rest = checked.rest();
     this.sightings = load.sightings();
     this.outcome = outcome;
     boolean needsLeaders = RunCauses.hasContradiction(outcome);
@@ -73,9 +81,14 @@ final class RunLineage {
   }
 
   Outcome explainedOutcome() {
-    return new RunCauses(facts, sight)
-        .addTo(outcome)
-        .mapFindings(RunCheck.NODES, this::withLastCalls);
+    Outcome whole =
+        new RunCauses(facts, sight).addTo(outcome).mapFindings(RunCheck.NODES, this::withLastCalls);
+    return rest.map(it -> whole.withFindingsOfRest(explain(it))).orElse(whole);
+  }
+
+  private Outcome explain(UnwrittenValues.Rest part) {
+    RunFacts ofPart = facts.withHistory(part.history().operations());
+    return new RunCauses(ofPart, new Sight(ofPart)).addTo(part.outcome());
   }
 
   Optional<Coverage.SyncedWrites> syncedWrites() {

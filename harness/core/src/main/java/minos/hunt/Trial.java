@@ -118,12 +118,13 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                 run.plan(cluster), cluster, time, ops::add, status -> abortIfRequested(shouldAbort))
             .run(run, check);
     History history = new History(ops);
-    Verdict verdict = new TimedCheck(Limits.DEFAULT).check(history, run.checker()).verdict();
+    TimedCheck timedCheck = new TimedCheck(Limits.DEFAULT);
+    Verdict verdict = timedCheck.check(history, run.checker()).verdict();
     abortIfRequested(shouldAbort);
-    return RunTrustCheck.outcome(
-            result, test.clients().settings().availability(), /* checksNodes= */ true)
-        .withHistoryVerdict(
-            verdict, verdict.validity() == Validity.INVALID ? history.operations() : List.of());
+    Outcome ofRun =
+        RunTrustCheck.outcome(
+            result, test.clients().settings().availability(), /* checksNodes= */ true);
+    return timedCheck.addTo(ofRun, history, verdict, run.checker());
   }
 
   private static void abortIfRequested(BooleanSupplier shouldAbort) {

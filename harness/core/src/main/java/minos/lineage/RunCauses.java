@@ -141,8 +141,12 @@ public final class RunCauses {
   }
 
   private static List<Counterexample> inBallast(Outcome outcome) {
-    // A further one is a damaged value, which no cause explains, or a lost key.
-    return ballastExamples(outcome).limit(1).toList();
+    // No cause explains a damaged value, and a further one is a lost key.
+    return outcome.findingsOf(RunCheck.BALLAST).stream()
+        .sorted(Comparator.comparing(Finding::isUnwrittenValue))
+        .flatMap(it -> it.evidence().counterexample().stream())
+        .limit(1)
+        .toList();
   }
 
   private static Stream<Counterexample> ballastExamples(Outcome outcome) {

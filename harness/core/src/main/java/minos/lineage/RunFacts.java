@@ -30,6 +30,10 @@ public record RunFacts(
     Consumer<Consumer<MarkSighting>> sightings,
     boolean hasUniqueValues) {
 
+  public RunFacts withHistory(List<Operation> other) {
+    return new RunFacts(nodes, other, faults, leaders, sightings, hasUniqueValues);
+  }
+
   int majority() {
     return nodes.size() / 2 + 1;
   }

@@ -121,9 +121,12 @@ public record Finding(
    * No way of a write explains a value that nobody wrote, so an accepted cause must not hide one.
    */
   public Optional<Cause> applicableCause() {
-    boolean isUnwritten =
-        List.of(Symptoms.UNWRITTEN_VALUE, Symptoms.DAMAGED_VALUE).contains(signature.reason());
-    return isUnwritten ? Optional.empty() : evidence.cause();
+    return isUnwrittenValue() ? Optional.empty() : evidence.cause();
+  }
+
+  /** Whether an answer had a value that nobody wrote, in the history or in ballast. */
+  public boolean isUnwrittenValue() {
+    return List.of(Symptoms.UNWRITTEN_VALUE, Symptoms.DAMAGED_VALUE).contains(signature.reason());
   }
 
   public Optional<Signature> causeSignature() {

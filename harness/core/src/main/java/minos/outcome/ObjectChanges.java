@@ -2,6 +2,7 @@ package minos.outcome;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public record ObjectChanges(Collection<Operation> operations) {
         .max(Comparator.comparingLong(ObjectChanges::end));
   }
 
+  /** How many acknowledged changes a read certainly lacks. */
+  long countMissedBy(Operation read) {
+    return operations.stream().filter(lackedBy(read)).count();
+  }
+
   public boolean lacks(Operation read, Operation write) {
     return lackedBy(read).test(write);
   }
@@ -70,7 +76,8 @@ public record ObjectChanges(Collection<Operation> operations) {
     Predicate<Operation> isDue =
         it -> CHANGES.contains(it.f()) && it.isOk() && end(it) < start(read);
     if (read.result() instanceof Collection<?> elements) {
-      return isDue.and(it -> !elements.contains(valueOf(it)));
+      Set<?> present = new HashSet<>(elements);
+      return isDue.and(it -> !present.contains(valueOf(it)));
     }
     // A change with an unknown outcome may take effect at any time.
     long sourceEnd =

@@ -174,6 +174,29 @@ public record Outcome(
         verdict, Stream.concat(newFindings.stream(), others).toList(), doubts, checks);
   }
 
+  /**
+   * Takes the contradictions other than a value out of nowhere from the {@linkplain
+   * UnwrittenValues.Rest rest} of the history. They then have the same names and causes as in a
+   * store without that bug.
+   */
+  public Outcome withFindingsOfRest(Outcome rest) {
+    Stream<Finding> all =
+        Stream.of(
+                findingsOf(RunCheck.HISTORY).stream().filter(Finding::isUnwrittenValue),
+                rest.findings.stream().filter(it -> !it.isUnwrittenValue()),
+                findings.stream().filter(it -> it.check() != RunCheck.HISTORY))
+            .flatMap(each -> each);
+    // The report begins with the first finding, and shows the contradiction of the whole history.
+    return new Outcome(
+        historyVerdict,
+        all.sorted(
+                Comparator.comparing(
+                    it -> it.isUnwrittenValue() && !findings.getFirst().isUnwrittenValue()))
+            .toList(),
+        doubts,
+        checks);
+  }
+
   /** Adds the result of a check: a violation if it is invalid, and doubts if it is unknown. */
   public Outcome withCheckResult(RunCheck check, Verdict verdict) {
     List<String> doubtReasons =

@@ -113,7 +113,7 @@ public final class Symptoms {
           .ifPresent(it -> bySymptom.put(it.certificate().anomalyName(), it));
     }
     smallestFirst.stream()
-        .flatMap(it -> LaterUnwrittenValue.after(it.refused(), operations).stream())
+        .flatMap(it -> UnwrittenValues.after(it.refused(), operations).stream())
         .findFirst()
         .ifPresent(it -> bySymptom.putIfAbsent(UNWRITTEN_VALUE, it));
     return bySymptom.entrySet().stream()

@@ -1,11 +1,14 @@
 package minos.run;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.ComposedChecker;
 import minos.check.Limits;
+import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.knossos.Knossos;
 import minos.check.knossos.KnossosMissingException;
@@ -14,6 +17,8 @@ import minos.check.linear.Linearizability;
 import minos.check.proof.Witness;
 import minos.history.Columns;
 import minos.history.History;
+import minos.outcome.Outcome;
+import minos.outcome.UnwrittenValues;
 import minos.time.RealTime;
 
 /**
@@ -51,6 +56,32 @@ public final class TimedCheck {
    */
   public TimedVerdict check(Columns columns, Checker checker) {
     return timed(checker, () -> checker.check(columns, budget()));
+  }
+
+  /**
+   * Looks for another violation behind the values out of nowhere in a history. No further check
+   * begins once the time limit has passed a second time.
+   */
+  public Optional<UnwrittenValues.Rest> findRest(History whole, Verdict verdict, Checker checker) {
+    BooleanSupplier isTimeUp = budget().startTimer();
+    return UnwrittenValues.findRest(
+        whole,
+        verdict,
+        rest ->
+            isTimeUp.getAsBoolean()
+                ? Verdict.unknown(checker.name(), "The time limit has passed.")
+                : check(rest, checker).verdict());
+  }
+
+  /** Adds the findings in a history to an outcome, without their causes. */
+  public Outcome addTo(Outcome outcome, History history, Verdict verdict, Checker checker) {
+    if (verdict.validity() != Validity.INVALID) {
+      return outcome.withHistoryVerdict(verdict, /* operations= */ List.of());
+    }
+    Outcome whole = outcome.withHistoryVerdict(verdict, history.operations());
+    return findRest(history, verdict, checker)
+        .map(rest -> whole.withFindingsOfRest(rest.outcome()))
+        .orElse(whole);
   }
 
   private TimedVerdict timed(Checker checker, Supplier<Verdict> check) {

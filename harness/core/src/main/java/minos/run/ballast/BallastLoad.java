@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.check.Verdict;
@@ -323,19 +324,19 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * The verdicts on the first wrong read, and on the first damaged value and the first lost key,
-   * which an accepted bug must not hide. Empty if all reads were correct.
+   * The verdicts on the first damaged value, the first other wrong read and the first lost key,
+   * since an accepted bug must not hide another one. Empty if all reads were correct.
    */
   public Stream<Verdict> verdicts() {
     String remark =
         violations.size() > 1
             ? String.format(Locale.ROOT, "%,d reads of ballast were wrong.", violations.size())
             : "One read of ballast was wrong.";
-    Stream<BallastViolation> damaged =
-        violations.stream().filter(it -> it.rule() == BallastViolation.Rule.DAMAGED);
+    Predicate<BallastViolation> isDamaged = it -> it.rule() == BallastViolation.Rule.DAMAGED;
     return Stream.of(
             violations.stream().limit(1),
-            damaged.limit(1),
+            violations.stream().filter(isDamaged).limit(1),
+            violations.stream().filter(isDamaged.negate()).limit(1),
             readBack.flatMap(BallastReadBack::lostKey).stream())
         .flatMap(each -> each)
         .distinct()

@@ -213,14 +213,16 @@ final class BallastReadBack implements AutoCloseable {
       if (wrong.isEmpty()) {
         rightSomewhere.add(key);
       }
-      if (wrong.filter(BallastViolation::isStaleValue).isEmpty()
-          || rightSomewhere.contains(key)
-          || lost.isPresent()) {
+      if (rightSomewhere.contains(key) || lost.isPresent()) {
         return false;
       }
       List<BallastViolation> misses =
           missesByNodeAndKey.computeIfAbsent(List.of(node, key), any -> new ArrayList<>());
-      misses.add(wrong.orElseThrow());
+      // A damaged value between the misses says nothing about the loss.
+      wrong.filter(BallastViolation::isStaleValue).ifPresent(misses::add);
+      if (misses.isEmpty()) {
+        return false;
+      }
       if (misses.size() == MISSES_OF_LOST_KEY) {
         lost = Optional.of(misses.getFirst().repeatedBy(misses));
         return false;

@@ -50,6 +50,28 @@ class DamagedBallastTest {
     assertEquals(List.of("lost write", "damaged value"), symptomsOf(findings));
   }
 
+  @Test
+  void hides_no_later_missing_write() {
+    AtomicInteger reads = new AtomicInteger();
+
+    List<Finding> findings =
+        findingsIfLongValuesBecome(text -> reads.incrementAndGet() == 3 ? null : flipped(text));
+
+    assertEquals(List.of("damaged value", "lost write"), symptomsOf(findings));
+  }
+
+  @Test
+  void does_not_make_a_lost_key_look_like_a_stale_read() {
+    AtomicInteger reads = new AtomicInteger();
+
+    List<Finding> findings =
+        findingsIfLongValuesBecome(text -> reads.incrementAndGet() % 5 == 0 ? flipped(text) : null);
+
+    assertTrue(
+        findings.stream().anyMatch(it -> it.summary().contains("so it was lost")),
+        findings::toString);
+  }
+
   private static String flipped(String text) {
     return text.substring(0, 50) + "#" + text.substring(51);
   }
