@@ -28,6 +28,7 @@ import minos.run.BackgroundResults;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.Workload;
+import minos.run.series.Neighbourhood;
 import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
@@ -185,6 +186,11 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   @Override
   public void cancel() {
     execution.cancel();
+  }
+
+  @Override
+  public void enter(Neighbourhood neighbourhood) {
+    execution.enter(neighbourhood);
   }
 
   @Override

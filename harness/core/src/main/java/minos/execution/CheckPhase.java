@@ -34,6 +34,7 @@ import minos.run.Coverage;
 import minos.run.DescribedStore;
 import minos.run.RunChecker;
 import minos.run.TimedCheck;
+import minos.run.series.Neighbourhood;
 import minos.run.trust.RunTrustCheck;
 import minos.secret.Masker;
 import minos.untested.NotTested;
@@ -76,7 +77,8 @@ final class CheckPhase {
     timedCheck.cancel();
   }
 
-  FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result loadResult)
+  FinishedRun checkAndStore(
+      RunFolder folder, LoadPhase.Result loadResult, Optional<Neighbourhood.Stay> stay)
       throws FileAccessException {
     folder.write("faults.json", FaultsJson.toJson(loadResult.faults()));
     listener.onPhase("checking the history");
@@ -106,7 +108,7 @@ final class CheckPhase {
     outcome = checked.addTo(outcome.mapStrings(Masker::maskOutput));
     RunLineage lineage =
         new RunLineage(folder, loadResult, checked, outcome, request.runnableTest().workload());
-    outcome = lineage.explainedOutcome();
+    outcome = unlessDisturbed(lineage.explainedOutcome(), stay);
     Coverage coverage =
         withLateGaps(loadResult.coverage(), assertions, lineage)
             .withSyncedWrites(lineage.syncedWrites());
@@ -128,6 +130,19 @@ final class CheckPhase {
         loadResult.faults(),
         coverage,
         checked.checkNanos());
+  }
+
+  /** A finding counts only if no other cluster can have caused it. */
+  private static Outcome unlessDisturbed(Outcome outcome, Optional<Neighbourhood.Stay> stay) {
+    return stay.flatMap(Neighbourhood.Stay::interference)
+        .filter(any -> !outcome.findings().isEmpty())
+        .map(why ->
+            Outcome.aborted(why)
+                .withHistoryVerdict(
+                    Verdict.unknown(
+                        outcome.historyVerdict().checker(), "The history proves nothing."),
+                    /* operations= */ List.of()))
+        .orElse(outcome);
   }
 
   /** Leaves out what another finding reports, and what a fault or the description allows. */

@@ -28,11 +28,13 @@ import minos.results.SoftwareVersions;
 import minos.results.VerdictJson;
 import minos.results.logs.NodeLogs;
 import minos.run.BallastLimits;
+import minos.run.DescribedStore;
 import minos.run.StoreMemory;
 import minos.run.Test;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunAbortedException;
 import minos.run.series.Job;
+import minos.run.series.Neighbourhood;
 import minos.secret.Masker;
 import minos.sighting.SightingLog;
 import minos.time.Time;
@@ -59,6 +61,7 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
   private volatile boolean aborted;
   private volatile boolean stopped;
   private boolean sendsMarks;
+  private Optional<Neighbourhood.Stay> stay = Optional.empty();
 
   public RunExecution(RunRequest request, RunListener listener) {
     this(request, listener, new StoreMemory());
@@ -85,6 +88,23 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
    */
   @Override
   public FinishedRun execute() throws FileAccessException, ClusterFailed {
+    try {
+      return executeWithValuesThatFit();
+    } finally {
+      stay.ifPresent(Neighbourhood.Stay::end);
+    }
+  }
+
+  /** Containers, pods and the stores of Minos have files and ports of their own. */
+  @Override
+  public void enter(Neighbourhood neighbourhood) {
+    if (request.system() instanceof DescribedStore
+        && request.test().deployment().world().relaysMessages()) {
+      stay = Optional.of(neighbourhood.enter(request.system().storeName()));
+    }
+  }
+
+  private FinishedRun executeWithValuesThatFit() throws FileAccessException, ClusterFailed {
     FinishedRun finished = executeOnce();
     if (!sendsMarks
         || stopped
@@ -119,7 +139,7 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
       try (HistorySink sink = new HistorySink(folder, test.isSimulated())) {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
 
-        FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
+        FinishedRun finished = checkPhase.checkAndStore(folder, loadResult, stay);
         if (!aborted) {
           updateStoreMemory(finished);
         }
@@ -245,8 +265,14 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
               .withTest(probed.ballast().recordedIn(info.test()))
               .withStoreName(request.system().storeName());
       fullInfo.writeTo(folder);
-      LoadPhase.Result loadResult =
-          loadPhase.run(cluster, probed.ballast(), time, fullInfo, sink, journal, folder);
+      Optional<SharingWatch> watch = stay.map(it -> watch(it, cluster));
+      LoadPhase.Result loadResult;
+      try {
+        loadResult =
+            loadPhase.run(cluster, probed.ballast(), time, fullInfo, sink, journal, folder);
+      } finally {
+        watch.ifPresent(SharingWatch::stop);
+      }
       if (request.keepsCluster()) {
         cluster.howToReach().forEach(listener::notice);
       }
@@ -263,6 +289,13 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
           leavesClusterRunning() ? "leaving the cluster running" : "removing the cluster");
       return loadResult;
     }
+  }
+
+  private SharingWatch watch(Neighbourhood.Stay ownStay, Cluster cluster) {
+    boolean needsFiles = request.system().promisesNothingUnder("kill").isEmpty();
+    SharingWatch watch = new SharingWatch(ownStay, cluster, needsFiles, this::isStarting);
+    watch.start();
+    return watch;
   }
 
   private boolean leavesClusterRunning() {

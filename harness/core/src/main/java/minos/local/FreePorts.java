@@ -3,6 +3,7 @@ package minos.local;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -30,12 +31,19 @@ public final class FreePorts {
   /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();
 
+  private static final BitSet GIVEN_OUT = new BitSet();
+
   private FreePorts() {}
+
+  /** Whether Minos has chosen this port for one of its clusters. */
+  static synchronized boolean wasGivenOut(int port) {
+    return GIVEN_OUT.get(port);
+  }
 
   /** Keeps {@link #allocate} from returning this port; returns whether it is free. */
   public static synchronized boolean reserve(int port) {
     RESERVED.add(port);
-    return port > 0 && port <= VALID_PORT_MAX && isFree(port);
+    return port > 0 && port <= VALID_PORT_MAX && take(port);
   }
 
   /** Returns a free port; a port is reused only after all others have been tried. */
@@ -43,11 +51,19 @@ public final class FreePorts {
     for (int tried = FIRST_PORT; tried < END_PORT_EXCLUSIVE; tried++) {
       int port = nextPort;
       nextPort = port + 1 < END_PORT_EXCLUSIVE ? port + 1 : FIRST_PORT;
-      if (!RESERVED.remove(port) && isFree(port)) {
+      if (!RESERVED.remove(port) && take(port)) {
         return port;
       }
     }
     throw new IOException("no port from " + FIRST_PORT + " to " + END_PORT_EXCLUSIVE + " is free");
+  }
+
+  private static boolean take(int port) {
+    if (!isFree(port)) {
+      return false;
+    }
+    GIVEN_OUT.set(port);
+    return true;
   }
 
   /**

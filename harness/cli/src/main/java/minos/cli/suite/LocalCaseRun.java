@@ -16,6 +16,7 @@ import minos.results.RunFolder;
 import minos.results.StartedRuns;
 import minos.run.StoreMemory;
 import minos.run.series.Job;
+import minos.run.series.Neighbourhood;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
@@ -47,6 +48,11 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
           }
         };
     this.run = new RunExecution(request, startupListener, memory);
+  }
+
+  @Override
+  public void enter(Neighbourhood neighbourhood) {
+    run.enter(neighbourhood);
   }
 
   @Override

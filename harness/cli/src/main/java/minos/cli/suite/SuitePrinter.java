@@ -84,6 +84,10 @@ final class SuitePrinter {
     }
   }
 
+  void printNote(String sentence) {
+    console.say("%-11s %s".formatted("note", Paint.harmless(sentence)));
+  }
+
   void printRetry(SuiteCase testCase, CaseRunResult failed) {
     console.say("%-11s %s: %s".formatted("again", name(testCase), Paint.harmless(failed.reason())));
   }

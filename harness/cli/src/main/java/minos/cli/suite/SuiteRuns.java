@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,7 @@ final class SuiteRuns
   private final Deque<SuiteEffect.Start> toStart = new ArrayDeque<>();
   private final IdentityHashMap<Job<CaseRunResult, Exception>, ScheduledRun> started =
       new IdentityHashMap<>();
+  private final Set<String> printedNotes = new HashSet<>();
   private Duration elapsedBeforeResume = Duration.ZERO;
 
   SuiteRuns(
@@ -138,6 +140,7 @@ final class SuiteRuns
       step(new SuiteEvent.Interrupted());
     }
     step(event);
+    runner.whyAlone().stream().filter(printedNotes::add).forEach(printer::printNote);
     printer.printProgress(scheduler.finishedCases(), config.cases().size(), elapsed());
   }
 

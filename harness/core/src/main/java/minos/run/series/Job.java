@@ -15,6 +15,9 @@ public interface Job<R, E extends Exception> {
     return false;
   }
 
+  /** Called before {@link #execute} if other real runs may start beside this one. */
+  default void enter(Neighbourhood neighbourhood) {}
+
   /** Ends the load. What was recorded is still checked. */
   default void stop() {}
 
@@ -38,6 +41,11 @@ public interface Job<R, E extends Exception> {
       @Override
       public boolean isStarting() {
         return run.isStarting();
+      }
+
+      @Override
+      public void enter(Neighbourhood neighbourhood) {
+        run.enter(neighbourhood);
       }
 
       @Override

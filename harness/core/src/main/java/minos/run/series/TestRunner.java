@@ -42,8 +42,10 @@ public final class TestRunner {
     final RealTime clock = new RealTime();
     final List<Job<?, ?>> active = new CopyOnWriteArrayList<>();
     final Map<String, StoreMemory> memories = new ConcurrentHashMap<>();
+    final Neighbourhood neighbourhood = new Neighbourhood();
     final int threads;
     final RealTimeCapacity capacity;
+    volatile boolean wantsNeighbours;
     volatile boolean isStopped;
 
     Shared(OptionalInt simulated, OptionalInt real) {
@@ -134,6 +136,9 @@ public final class TestRunner {
       if (job == null) {
         return;
       }
+      if (shared.wantsNeighbours) {
+        job.enter(shared.neighbourhood);
+      }
       active.add(job);
       shared.active.add(job);
       if (shared.isStopped) {
@@ -187,7 +192,16 @@ public final class TestRunner {
       return running < shared.threads;
     }
     long serving = shared.active.stream().filter(job -> !job.isStarting()).count();
-    return shared.capacity.tryAdmit(next.store(), running, serving == running, next.canShare());
+    if (next.canShare()) {
+      shared.wantsNeighbours = true;
+    }
+    boolean canShare = next.canShare() && shared.neighbourhood.admits(next.store());
+    return shared.capacity.tryAdmit(next.store(), running, serving == running, canShare);
+  }
+
+  /** A sentence for each store whose servers were found to need the machine to themselves. */
+  public List<String> whyAlone() {
+    return shared.neighbourhood.whyAlone();
   }
 
   /** The number of simulated runs at a time. */
