@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.World;
 import minos.execution.RunExecution;
@@ -15,6 +16,7 @@ import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultTiming;
+import minos.outcome.Outcome;
 import minos.results.FinishedRun;
 import minos.run.ClientPlan;
 import minos.run.FaultSelection;
@@ -36,7 +38,15 @@ class AbortedRunTest {
   void does_not_claim_that_clients_saw_the_damage() throws Exception {
     FaultRecord damage = abortDuringFault(request()).faults().getLast();
 
-    assertEquals(Optional.of("the run was aborted"), damage.exposure().unobservedReason());
+    assertEquals(Optional.of("Minos ended this run early"), damage.exposure().unobservedReason());
+  }
+
+  @Test
+  void is_unknown_and_blames_no_failure_of_minos() throws Exception {
+    Outcome outcome = abortDuringFault(request()).outcome();
+
+    assertEquals(Validity.UNKNOWN, outcome.validity());
+    assertEquals(List.of("Minos ended this run early."), outcome.runVerdict().reasons());
   }
 
   @Test

@@ -20,6 +20,7 @@ import minos.fault.NamedFaults;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.history.Op;
 import minos.log.MinosLog;
+import minos.outcome.Doubt;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.results.RunFolder;
@@ -65,7 +66,7 @@ final class LoadPhase {
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopRequested;
   private volatile boolean isStarting = true;
-  private volatile boolean isSimulationAborted;
+  private volatile boolean isCancelled;
 
   /**
    * The result of the load phase.
@@ -102,8 +103,8 @@ final class LoadPhase {
   }
 
   /** No other thread may touch the event loop of a simulation, so it ends at its next status. */
-  void abortSimulation() {
-    isSimulationAborted = request.test().isSimulated();
+  void cancel() {
+    isCancelled = true;
   }
 
   boolean isStarting() {
@@ -201,15 +202,28 @@ final class LoadPhase {
       return new Result(
           startedInfo,
           RunTrustCheck.outcome(e),
-          faultsUntilAbort(),
+          faultsUntilAbort("the run was aborted"),
           Coverage.NONE,
           liveChecker,
           sightings);
     } catch (RuntimeException e) {
+      if (isCancelled) {
+        // Nothing went wrong, and a violation that it has found needs no excuse.
+        String why = "Minos ended this run early";
+        Outcome ended =
+            Outcome.EMPTY.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.HINT, List.of(why + ".")));
+        return new Result(
+            startedInfo, ended, faultsUntilAbort(why), Coverage.NONE, liveChecker, sightings);
+      }
       LOG.error("the run was aborted", e);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
       return new Result(
-          startedInfo, aborted, faultsUntilAbort(), Coverage.NONE, liveChecker, sightings);
+          startedInfo,
+          aborted,
+          faultsUntilAbort("the run was aborted"),
+          Coverage.NONE,
+          liveChecker,
+          sightings);
     } finally {
       liveChecker.ifPresent(LiveChecker::close);
       sightings.stop();
@@ -227,9 +241,9 @@ final class LoadPhase {
   }
 
   /** An aborted run can still have a violation, whose report and replay need the faults. */
-  private List<FaultRecord> faultsUntilAbort() {
+  private List<FaultRecord> faultsUntilAbort(String why) {
     return runner.map(Runner::faults).orElse(List.of()).stream()
-        .map(fault -> fault.healed() ? fault : fault.asUnobserved("the run was aborted"))
+        .map(fault -> fault.healed() ? fault : fault.asUnobserved(why))
         .map(RunMasker::mask)
         .toList();
   }
@@ -264,7 +278,7 @@ final class LoadPhase {
           liveChecker.ifPresent(checker -> listener.onCheckProgress(checker.progress()));
           isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
           listener.onStatus(status);
-          if (isSimulationAborted) {
+          if (isCancelled && request.test().isSimulated()) {
             time.after(
                 /* delayNanos= */ 0,
                 () -> {

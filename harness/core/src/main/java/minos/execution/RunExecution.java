@@ -206,7 +206,7 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
   public void cancel() {
     if (!aborted) {
       aborted = true;
-      loadPhase.abortSimulation();
+      loadPhase.cancel();
       eventLoop.ifPresent(this::abortEventLoop);
       checkPhase.cancel();
     }
