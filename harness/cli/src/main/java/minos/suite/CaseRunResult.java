@@ -151,6 +151,8 @@ public record CaseRunResult(
    *     that takes several faults), by its label
    * @param tested see {@link minos.run.Coverage#tested}; empty in reports before version 0.6.0
    * @param wasUnavailable whether the store served too little, and only the store can be the cause
+   * @param countedRounds see {@link minos.results.FinishedRun#countedRounds}; empty in reports
+   *     before version 0.7.0
    */
   public record Metrics(
       long ok,
@@ -162,7 +164,8 @@ public record CaseRunResult(
       @JsonInclude(NON_EMPTY) List<String> faultGroups,
       @JsonProperty("reached") @JsonInclude(NON_EMPTY) Map<String, Integer> situations,
       @JsonInclude(NON_EMPTY) List<String> tested,
-      @JsonProperty("storeUnavailable") @JsonInclude(NON_DEFAULT) boolean wasUnavailable) {
+      @JsonProperty("storeUnavailable") @JsonInclude(NON_DEFAULT) boolean wasUnavailable,
+      @JsonProperty("rounds") Optional<Integer> countedRounds) {
     static final Metrics NONE =
         new Metrics(
             0,
@@ -174,7 +177,8 @@ public record CaseRunResult(
             List.of(),
             Map.of(),
             List.of(),
-            false);
+            false,
+            Optional.empty());
 
     @JsonProperty
     public long ops() {

@@ -69,7 +69,8 @@ public final class SampleCases {
             faultGroups,
             Map.of("led-after-diff", 2),
             List.of("crashes"),
-            false),
+            false,
+            Optional.empty()),
         List.of());
   }
 

@@ -77,7 +77,8 @@ class SuiteGapsTest {
             List.of("pause"),
             Map.of(),
             List.of(subject),
-            false),
+            false,
+            Optional.empty()),
         run.notTested());
   }
 

@@ -3,9 +3,12 @@ package minos.results;
 import java.util.List;
 import minos.check.Verdict;
 import minos.fault.FaultRecord;
+import minos.fault.schedule.FaultScript;
 import minos.history.History;
+import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.run.Coverage;
+import minos.run.RunOptions;
 
 /**
  * The result of a run.
@@ -29,5 +32,27 @@ public record FinishedRun(
   /** How often the faults of its script have begun; 1 without a script. */
   public int rounds() {
     return info.test().faults().script().map(it -> it.roundsBegun(faults.size())).orElse(1);
+  }
+
+  /** The last round may be cut short. */
+  public int wholeRounds() {
+    return Math.max(1, rounds() - 1);
+  }
+
+  /** Whether nothing kept the run from showing a further bug: no doubt, and no early end. */
+  public boolean isConclusive() {
+    return outcome.doubts().isEmpty()
+        && !(info.test().get(RunOptions.FAIL_FAST)
+            && outcome.findings().stream().anyMatch(Finding::isSeenByClients));
+  }
+
+  /** The rounds that count for a fix. One without the election that the failure needed does not. */
+  public int countedRounds() {
+    if (!isConclusive()) {
+      return 0;
+    }
+    return info.test().faults().script().filter(FaultScript::awaitsElection).isPresent()
+        ? Math.min(wholeRounds(), coverage.leaderChanges().orElse(wholeRounds()))
+        : wholeRounds();
   }
 }

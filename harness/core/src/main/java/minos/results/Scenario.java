@@ -41,6 +41,9 @@ public record Scenario(
   /** The accepted probability of wrongly confirming a fix. */
   public static final double FALSE_CONFIRMATION_RISK = 0.01;
 
+  /** A replay gives up after so many passes. */
+  public static final int PASSES_MAX = 100;
+
   /** Some bugs show only in a new cluster, so the rounds of fewer runs do not count. */
   private static final int CLUSTERS_MIN = 4;
 
@@ -71,17 +74,48 @@ public record Scenario(
   }
 
   /**
-   * The chance that so many runs, with so many whole rounds in all, would pass if the bug were
-   * still there, by the lower bound of its rate.
+   * The chance that these runs would pass if the bug were still there, by the lower bound of its
+   * rate.
    */
-  public double chanceOfPassing(int validRuns, int validRounds) {
-    double byRuns = Math.pow(1 - ConfidenceInterval.of(failedRuns, runs).low(), validRuns);
-    if (measured.rounds() < runs || validRuns < CLUSTERS_MIN) {
+  public double chanceOfPassing(PassedReplays passed) {
+    double byRuns = Math.pow(1 - ConfidenceInterval.of(failedRuns, runs).low(), passed.runs());
+    if (measured.rounds() < runs || passed.runs() < CLUSTERS_MIN) {
       return byRuns;
     }
-    return Math.min(
-        byRuns,
-        Math.pow(1 - ConfidenceInterval.of(failedRuns, measured.rounds()).low(), validRounds));
+    return Math.min(byRuns, Math.pow(1 - rateByRounds().low(), passed.rounds()));
+  }
+
+  /**
+   * How many runs must pass in all to confirm a fix, if they have as many rounds as those so far.
+   * {@link Long#MAX_VALUE} if the scenario has never failed.
+   */
+  public long passesNeeded(PassedReplays soFar) {
+    long byRuns = ConfidenceInterval.of(failedRuns, runs).missesToRuleOut(FALSE_CONFIRMATION_RISK);
+    if (failedRuns == 0 || measured.rounds() < runs || soFar.rounds() == 0) {
+      return byRuns;
+    }
+    long rounds = rateByRounds().missesToRuleOut(FALSE_CONFIRMATION_RISK);
+    long byRounds = Math.ceilDiv(rounds * soFar.runs(), soFar.rounds());
+    return Math.min(byRuns, Math.max(CLUSTERS_MIN, byRounds));
+  }
+
+  private ConfidenceInterval rateByRounds() {
+    return ConfidenceInterval.of(failedRuns, measured.rounds());
+  }
+
+  /** Adds replays from before a fix to its rate. The failed ones count with its usual rounds. */
+  public Scenario withReplays(int failed, PassedReplays passed) {
+    int rounds =
+        runs == 0 || measured.rounds() < runs
+            ? 0
+            : measured.rounds() + passed.rounds() + failed * Math.ceilDiv(measured.rounds(), runs);
+    return new Scenario(
+        description,
+        test,
+        failedRuns + failed,
+        runs + failed + passed.runs(),
+        finding,
+        new Measured(rounds, measured.causes(), measured.beside()));
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */

@@ -290,7 +290,8 @@ public final class CaseRunResultFactory {
         faultGroups(faults, /* untilNanos= */ Long.MAX_VALUE),
         situations,
         List.copyOf(report.finished().coverage().tested()),
-        wasUnavailable(report.finished()));
+        wasUnavailable(report.finished()),
+        Optional.of(report.finished().countedRounds()));
   }
 
   /**

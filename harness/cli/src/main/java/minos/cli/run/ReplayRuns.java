@@ -14,15 +14,15 @@ import minos.cli.StatusLine;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
-import minos.fault.schedule.FaultScript;
 import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.report.terminal.VerdictLine;
+import minos.results.FinishedRun;
+import minos.results.PassedReplays;
 import minos.results.RunFolder;
-import minos.run.RunOptions;
 import minos.run.StoreMemory;
 import minos.run.series.Footprint;
 import minos.run.series.Job;
@@ -68,11 +68,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     final List<List<Finding>> failures = new ArrayList<>();
 
     final List<List<NotTested>> notTested = new ArrayList<>();
-    int valid;
-
-    /** The rounds of the valid runs that reached the situation of the failure. */
-    int validRounds;
-
+    PassedReplays passed = PassedReplays.NONE;
     int missedRounds;
 
     int unknown;
@@ -82,7 +78,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     }
 
     int runs() {
-      return failures.size() + valid + unknown;
+      return failures.size() + passed.runs() + unknown;
     }
   }
 
@@ -105,7 +101,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     if (tally.missedRounds > 0) {
       console.say(
           "%d of %d rounds had no election, unlike the failure, and do not count"
-              .formatted(tally.missedRounds, tally.missedRounds + tally.validRounds));
+              .formatted(tally.missedRounds, tally.missedRounds + tally.passed.rounds()));
     }
     return tally;
   }
@@ -118,7 +114,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
   public Optional<Job<RunReport, Exception>> next(List<Job<RunReport, Exception>> running) {
     if (isDecided()
         || started >= plan.runsMax().applyAsInt(tally)
-        || tally.valid + running.size() >= plan.passesNeeded().applyAsInt(tally)
+        || tally.passed.runs() + running.size() >= plan.passesNeeded().applyAsInt(tally)
         || !runner.hasRoom(plan.footprint(), running.size())) {
       return Optional.empty();
     }
@@ -170,7 +166,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
           report);
       tally.failures.add(findings);
     } else if (hasPassed) {
-      countPass(report);
+      countPass(report.finished());
     } else {
       explainIf(tally.unknown == 0 && !hasOnlyAccepted, report);
       tally.unknown++;
@@ -188,12 +184,10 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
    */
   private boolean hidesNothing(RunReport report) {
     String workload = report.test().clients().workload();
-    return report.outcome().doubts().isEmpty()
+    return report.finished().isConclusive()
         && report.outcome().distinctFindings().stream()
             .filter(Finding::isSeenByClients)
-            .allMatch(it ->
-                !report.test().get(RunOptions.FAIL_FAST)
-                    && plan.showsBeside().contains(it.identity(workload).fingerprint()));
+            .allMatch(it -> plan.showsBeside().contains(it.identity(workload).fingerprint()));
   }
 
   private void explainIf(boolean isFirstOfItsKind, RunReport report) {
@@ -202,20 +196,10 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     }
   }
 
-  /** A round without the election that the failure needed proves nothing. */
-  private void countPass(RunReport report) {
-    int rounds = Math.max(1, report.finished().rounds() - 1); // the last one may be cut short
-    boolean needsElection =
-        report.test().faults().script().filter(FaultScript::awaitsElection).isPresent();
-    int reached =
-        needsElection
-            ? Math.min(rounds, report.finished().coverage().leaderChanges().orElse(rounds))
-            : rounds;
-    tally.validRounds += reached;
-    tally.missedRounds += rounds - reached;
-    if (reached > 0) {
-      tally.valid++;
-    } else {
+  private void countPass(FinishedRun run) {
+    tally.passed = tally.passed.plus(PassedReplays.ofRun(run.countedRounds()));
+    tally.missedRounds += run.wholeRounds() - run.countedRounds();
+    if (run.countedRounds() == 0) {
       tally.unknown++;
     }
   }

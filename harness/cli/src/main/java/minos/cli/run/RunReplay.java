@@ -131,8 +131,8 @@ record RunReplay(
     }
     console.say(
         "%d of %d runs passed; that confirms no fix, which needs the scenario that shrink writes"
-            .formatted(tally.valid, tally.runs()));
-    return tally.failures.isEmpty() && tally.runs() == TRIES && 2 * tally.valid > TRIES
+            .formatted(tally.passed.runs(), tally.runs()));
+    return tally.failures.isEmpty() && tally.runs() == TRIES && 2 * tally.passed.runs() > TRIES
         ? ExitCode.VALID
         : ExitCode.UNKNOWN;
   }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -29,9 +28,6 @@ import minos.untested.NotTestedText;
 record ScenarioReplay(Console console, Scenario scenario) {
   /** For a scenario that has never failed again, and so has no rate. */
   private static final int UNMEASURED_RUNS = 10;
-
-  private static final int SPARE_RUNS = 3;
-  private static final int RUNS_MAX = 100;
 
   /** Repeats the scenario, prints the result, and returns the exit code. */
   int run(RunRequest first, Optional<Integer> requestedRuns) throws Exception {
@@ -54,17 +50,14 @@ record ScenarioReplay(Console console, Scenario scenario) {
                 number -> first.with(first.test().withSeed(first.test().seed() + number)),
                 Footprint.of(first.test(), first.system()),
                 passesNeeded,
-                // Spare runs make up for those that prove nothing, or git bisect would skip the
-                // commit.
-                soFar -> requestedRuns.orElseGet(() -> 3 * (soFar.valid + SPARE_RUNS)),
+                soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
                 /* endsAtFailure= */ requestedRuns.isEmpty(),
                 isAccepted,
                 scenario.measured().beside()));
     Validity validity = validity(tally, passesNeeded.applyAsInt(tally));
     printResult(tally, workload);
     if (validity == Validity.VALID
-        && scenario.chanceOfPassing(tally.valid, tally.validRounds)
-            <= Scenario.FALSE_CONFIRMATION_RISK) {
+        && scenario.chanceOfPassing(tally.passed) <= Scenario.FALSE_CONFIRMATION_RISK) {
       console.say("fixed");
     }
     return ExitCode.of(validity);
@@ -104,7 +97,9 @@ record ScenarioReplay(Console console, Scenario scenario) {
       return Validity.INVALID;
     }
     boolean canConfirm =
-        tally.failures.isEmpty() && tally.valid >= passesNeeded && scenario.failedRuns() > 0;
+        tally.failures.isEmpty()
+            && tally.passed.runs() >= passesNeeded
+            && scenario.failedRuns() > 0;
     return canConfirm ? Validity.VALID : Validity.UNKNOWN;
   }
 
@@ -113,17 +108,12 @@ record ScenarioReplay(Console console, Scenario scenario) {
     if (scenario.failedRuns() == 0) {
       return UNMEASURED_RUNS;
     }
-    return IntStream.range(Math.max(1, soFar.valid), RUNS_MAX)
-        .filter(runs ->
-            scenario.chanceOfPassing(runs, runs * soFar.validRounds / Math.max(1, soFar.valid))
-                <= Scenario.FALSE_CONFIRMATION_RISK)
-        .findFirst()
-        .orElse(RUNS_MAX);
+    return (int) Math.min(scenario.passesNeeded(soFar.passed), Scenario.PASSES_MAX);
   }
 
   String summary(ReplayRuns.Tally tally) {
     int failed = tally.failures.size();
-    int valid = tally.valid;
+    int valid = tally.passed.runs();
     int runs = tally.runs();
     String counts =
         "failed %d of %d before, %d of %d now"
@@ -139,7 +129,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
       return counts + ": that says nothing about a fix" + unknownNote;
     }
     BigDecimal percentRoundedUp =
-        new BigDecimal(100 * scenario.chanceOfPassing(valid, tally.validRounds))
+        new BigDecimal(100 * scenario.chanceOfPassing(tally.passed))
             .round(new MathContext(1, RoundingMode.UP))
             .max(new BigDecimal("0.01"));
     return String.format(
@@ -147,7 +137,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
         "%s: if the bug were still there, %s%s would pass with a chance of at most %s %%%s",
         counts,
         ScheduleSizeText.pluralize(valid, "run"),
-        tally.validRounds > valid ? " with " + tally.validRounds + " rounds" : "",
+        tally.passed.rounds() > valid ? " with " + tally.passed.rounds() + " rounds" : "",
         percentRoundedUp.toPlainString(),
         unknownNote);
   }

@@ -37,8 +37,6 @@ import minos.suite.finding.TrackedFinding;
  */
 record ReplayCases(
     SuitePlan plan, List<Quarantine> quarantine, CaseParser parser, SuiteFolder folder) {
-  private static final int REPLAYS_MAX = 100;
-
   /**
    * The number of runs for a scenario that has never reproduced its bug; few, since a pass proves
    * little.
@@ -91,7 +89,10 @@ record ReplayCases(
         || changesSettings(finding, recorded, templateCase)) {
       return List.of();
     }
-    return List.of(asCase(finding, scenario, templateCase).withValidRunLimit(replayCount(finding)));
+    // A scenario with a rate runs until a fix is confirmed, whatever this limit is.
+    return List.of(
+        asCase(finding, scenario, templateCase)
+            .withValidRunLimit(finding.isOpen() ? UNCONFIRMED_RUNS : 1));
   }
 
   /**
@@ -126,15 +127,6 @@ record ReplayCases(
     regularCasesOfStore(finding)
         .forEach(testCase -> shared.entrySet().retainAll(testCase.variables().entrySet()));
     return shared;
-  }
-
-  private static int replayCount(TrackedFinding finding) {
-    if (!finding.isOpen()) {
-      return 1;
-    }
-    return finding.isReproducible()
-        ? Math.clamp(finding.replaysUntilGone(), 1, REPLAYS_MAX)
-        : UNCONFIRMED_RUNS;
   }
 
   private SuiteCase asCase(TrackedFinding finding, Scenario scenario, SuiteCase templateCase)

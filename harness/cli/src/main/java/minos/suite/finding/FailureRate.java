@@ -1,6 +1,7 @@
 package minos.suite.finding;
 
 import java.util.Locale;
+import minos.results.Scenario;
 import minos.run.series.ConfidenceInterval;
 
 /** How many runs failed with a finding, out of how many. */
@@ -11,6 +12,10 @@ public record FailureRate(int failed, int runs) {
     if (failed < 0 || failed > runs) {
       throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
     }
+  }
+
+  static FailureRate of(Scenario scenario) {
+    return new FailureRate(scenario.failedRuns(), scenario.runs());
   }
 
   public FailureRate plus(FailureRate more) {

@@ -1,6 +1,9 @@
 package minos.suite.finding;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import minos.results.PassedReplays;
 
 /**
  * A finding's results in recent nights (suite runs), oldest first. No entries are added while the
@@ -20,6 +24,7 @@ public record FindingHistory(List<Entry> nights) {
    * A finding's results in one night.
    *
    * @param totalRate the failure rate in replays, and in regular cases that could have triggered it
+   * @param passedRounds those of the replays that passed; 0 before version 0.7.0
    * @param risenUnder the description of its quarantine entry, if a rise kept that from counting
    */
   public record Entry(
@@ -28,6 +33,7 @@ public record FindingHistory(List<Entry> nights) {
       @JsonUnwrapped FailureRate totalRate,
       int failedReplays,
       @JsonProperty("replays") int replayCount,
+      @JsonProperty("rounds") @JsonInclude(NON_DEFAULT) int passedRounds,
       Optional<String> risenUnder) {
     public Entry {
       int passedReplays = replayCount - failedReplays;
@@ -42,9 +48,22 @@ public record FindingHistory(List<Entry> nights) {
         Night night,
         FindingStatus status,
         FailureRate regularRuns,
-        FailureRate replays,
+        int failedReplays,
+        PassedReplays passed,
         Optional<String> risenUnder) {
-      this(night, status, regularRuns.plus(replays), replays.failed(), replays.runs(), risenUnder);
+      this(
+          night,
+          status,
+          regularRuns.plus(new FailureRate(failedReplays, failedReplays + passed.runs())),
+          failedReplays,
+          failedReplays + passed.runs(),
+          passed.rounds(),
+          risenUnder);
+    }
+
+    private PassedReplays passed() {
+      int runs = replayCount - failedReplays;
+      return new PassedReplays(runs, Math.max(runs, passedRounds));
     }
 
     public FailureRate replays() {
@@ -100,12 +119,22 @@ public record FindingHistory(List<Entry> nights) {
     return new FindingHistory(nights.subList(lastFailureIndex() + 1, nights.size()));
   }
 
+  FindingHistory untilLastFailedReplay() {
+    return new FindingHistory(nights.subList(0, lastFailedReplayIndex() + 1));
+  }
+
   /** The replays of the nights after the last one in which a replay failed. */
-  int passedReplaysInARow() {
-    return nights.stream()
-        .skip(lastIndexOf(it -> it.replays().failed() > 0) + 1L)
-        .mapToInt(it -> it.replays().runs())
-        .sum();
+  PassedReplays passedReplaysInARow() {
+    return new FindingHistory(nights.subList(lastFailedReplayIndex() + 1, nights.size()))
+        .passedReplays();
+  }
+
+  PassedReplays passedReplays() {
+    return nights.stream().map(Entry::passed).reduce(PassedReplays.NONE, PassedReplays::plus);
+  }
+
+  private int lastFailedReplayIndex() {
+    return lastIndexOf(it -> it.failedReplays() > 0);
   }
 
   /** For a new scenario, of which the passes of the former one say nothing. */
@@ -119,7 +148,8 @@ public record FindingHistory(List<Entry> nights) {
                         it.night(),
                         it.status(),
                         it.regularRuns(),
-                        FailureRate.NONE,
+                        /* failedReplays= */ 0,
+                        PassedReplays.NONE,
                         it.risenUnder()))
             .toList());
   }

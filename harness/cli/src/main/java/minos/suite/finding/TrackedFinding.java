@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import minos.quarantine.Quarantine;
+import minos.results.PassedReplays;
 import minos.results.Scenario;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -115,21 +116,22 @@ public record TrackedFinding(
 
   /** Whether the scenario has failed, and had not stopped failing before the cases did. */
   public boolean isReproducible() {
-    return sampleOccurrence.scenario().isPresent()
-        && replayFailureRate().failed() > 0
-        && history.failingPeriod().passedReplaysInARow() < replaysToRuleOut();
+    return replayFailureRate().failed() > 0
+        && replaysNeededAfter(history.failingPeriod().passedReplaysInARow()) > 0;
   }
 
   /**
-   * Whether the bug of the scenario is fixed after so many further passes, even if cases have
-   * failed meanwhile.
+   * Whether the bug of the scenario is fixed after these further passes, even if cases have failed
+   * meanwhile.
    */
-  public boolean isScenarioRuledOutBy(int passes) {
-    return history.sinceNewOrReturned().passedReplaysInARow() + passes >= replaysToRuleOut();
+  public boolean isScenarioRuledOutBy(PassedReplays more) {
+    return replaysNeededAfter(history.sinceNewOrReturned().passedReplaysInARow().plus(more)) <= 0;
   }
 
-  private long replaysToRuleOut() {
-    return replayFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK);
+  /** By the same rule as {@code minos replay}. */
+  private long replaysNeededAfter(PassedReplays passed) {
+    return replayedScenario().map(it -> it.passesNeeded(passed)).orElse(Long.MAX_VALUE)
+        - passed.runs();
   }
 
   /** The passes since the last failure, and how many the finding needs to count as gone. */
@@ -146,8 +148,11 @@ public record TrackedFinding(
       return Optional.empty();
     }
     // Cases without the finding's faults do not count, so at least one more is needed.
-    long needed = Math.max(count + 1L, rate.passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK));
-    return Optional.of(new Passes(count, needed, areReplays));
+    long needed =
+        areReplays
+            ? count + replaysUntilGone()
+            : rate.passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK);
+    return Optional.of(new Passes(count, Math.max(count + 1L, needed), areReplays));
   }
 
   public boolean isDecidedByReplays() {
@@ -160,7 +165,11 @@ public record TrackedFinding(
 
   /** How many more replays must pass before the finding counts as gone. */
   public long replaysUntilGone() {
-    return replaysToRuleOut() - passedReplayCount();
+    return replaysUntilGoneAfter(PassedReplays.NONE);
+  }
+
+  public long replaysUntilGoneAfter(PassedReplays tonight) {
+    return replaysNeededAfter(history.sinceLastFailure().passedReplays().plus(tonight));
   }
 
   /** The number of replays that have passed since the last failure. */
@@ -210,10 +219,16 @@ public record TrackedFinding(
   }
 
   private FailureRate replayFailureRate() {
-    FindingHistory failing = history.failingPeriod();
-    FailureRate all = sampleOccurrence.scenarioFailureRate().plus(failing.sum(Entry::replays));
+    return replayedScenario().map(FailureRate::of).orElse(FailureRate.NONE);
+  }
+
+  /** The scenario, with the rate that shrinking and the nights have measured together. */
+  private Optional<Scenario> replayedScenario() {
     // The latest passes may follow a fix, while another bug fails the cases.
-    return new FailureRate(all.failed(), all.runs() - failing.passedReplaysInARow());
+    FindingHistory failing = history.failingPeriod().untilLastFailedReplay();
+    return sampleOccurrence
+        .scenario()
+        .map(it -> it.withReplays(failing.sum(Entry::replays).failed(), failing.passedReplays()));
   }
 
   public TrackedFinding with(FindingHistory other) {

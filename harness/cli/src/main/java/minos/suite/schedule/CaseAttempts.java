@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import minos.results.PassedReplays;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
@@ -117,8 +118,8 @@ final class CaseAttempts {
 
   /**
    * A replay is a case that runs an earlier finding's scenario. It repeats until one of these
-   * holds: the finding reproduces, another finding fails the suite, enough runs were valid, or too
-   * many runs were not valid.
+   * holds: the finding reproduces, another finding fails the suite, enough runs have passed, or too
+   * many runs have proved nothing.
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = config.matcher();
@@ -129,11 +130,22 @@ final class CaseAttempts {
         runs.stream()
             .flatMap(run -> run.occurrences().stream())
             .anyMatch(it -> matcher.quarantineOf(it).isEmpty());
-    int passed = CaseReport.countValid(runs);
-    int notPassed = runs.size() - passed;
-    // The more runs a replay needs, the more may go wrong, so each valid run earns one more retry.
-    boolean hasRetryLeft = notPassed <= passed + config.suite().retries();
-    return !failsSuite && passed < testCase.validRunLimit() && hasRetryLeft;
+    PassedReplays passed = passes(testCase, runs);
+    long broken =
+        runs.stream()
+            .filter(it -> it.ending() != CaseRunResult.Ending.VALID)
+            .filter(it -> matcher.asPass(testCase, it).runs() == 0)
+            .count();
+    // The more runs a replay needs, the more may go wrong, so each pass earns one more retry.
+    boolean hasRetryLeft =
+        broken <= passed.runs() + config.suite().retries() && runs.size() < passed.runsMax();
+    return !failsSuite && matcher.passesLeft(testCase, passed) > 0 && hasRetryLeft;
+  }
+
+  private PassedReplays passes(SuiteCase testCase, List<CaseRunResult> runs) {
+    return runs.stream()
+        .map(run -> config.matcher().asPass(testCase, run))
+        .reduce(PassedReplays.NONE, PassedReplays::plus);
   }
 
   /**
@@ -141,10 +153,11 @@ final class CaseAttempts {
    * that one runs alone.
    */
   boolean needsReplayBeside(int index, int activeRuns) {
-    int passed = CaseReport.countValid(attempts(index));
-    return passed > 0
+    SuiteCase testCase = config.cases().get(index);
+    PassedReplays passed = passes(testCase, attempts(index));
+    return passed.runs() > 0
         && shouldRetry(index)
-        && passed + activeRuns < config.cases().get(index).validRunLimit();
+        && activeRuns < config.matcher().passesLeft(testCase, passed);
   }
 
   /** The case with the seed of its next attempt. */

@@ -172,7 +172,8 @@ public final class SuiteScheduler {
             earlier.size() + activeRunsOf(index) + 1,
             LongerRuns.extended(nextAttempt(index), replaced.size()),
             replaced,
-            isReplay(index) || seeksOnlyPass || needsOnlyFirstViolation(caseAt(index)));
+            // A scenario says itself whether it must go on behind an accepted finding.
+            !isReplay(index) && (seeksOnlyPass || needsOnlyFirstViolation(caseAt(index))));
     active.add(run);
     effects.add(new SuiteEffect.Start(run, earlier));
     if (isReplay(index) && attempts.needsReplayBeside(index, activeRunsOf(index))) {

@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 import minos.fault.FaultGroups;
 import minos.outcome.Finding;
 import minos.quarantine.Quarantine;
+import minos.results.PassedReplays;
+import minos.results.Scenario;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
-import minos.suite.finding.FailureRate;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
@@ -41,7 +42,8 @@ public final class FindingMatcher {
 
   // These cover only the current suite run.
   private final Map<Symptom, Quarantine> risen = new HashMap<>();
-  private final Map<Symptom, FailureRate> replayRates = new HashMap<>();
+  private final Map<Symptom, Integer> failedReplays = new HashMap<>();
+  private final Map<Symptom, PassedReplays> passedReplays = new HashMap<>();
   private final Set<Symptom> shrunkKeys = new HashSet<>();
 
   /**
@@ -93,12 +95,12 @@ public final class FindingMatcher {
   }
 
   public void add(SuiteCase testCase, CaseRunResult run) {
-    boolean reproduces = reproducesFinding(testCase, run);
-    if (reproduces || run.ending() == CaseRunResult.Ending.VALID) {
-      FailureRate oneRun = new FailureRate(reproduces ? 1 : 0, /* runs= */ 1);
-      replayedFinding(testCase)
-          .ifPresent(it -> replayRates.merge(it.key(), oneRun, FailureRate::plus));
-    }
+    replayedFinding(testCase)
+        .map(TrackedFinding::key)
+        .ifPresent(key -> {
+          failedReplays.merge(key, reproducesFinding(testCase, run) ? 1 : 0, Integer::sum);
+          passedReplays.merge(key, asPass(testCase, run), PassedReplays::plus);
+        });
     unexpectedOccurrences(testCase, run).forEach(this::add);
   }
 
@@ -126,11 +128,62 @@ public final class FindingMatcher {
         .flatMap(it -> pastFindings.find(it.fingerprint()));
   }
 
+  /** Whether a replay has shown its bug, with any of the causes that shrinking saw. */
   public boolean reproducesFinding(SuiteCase testCase, CaseRunResult run) {
     TrackedFinding replayed = replayedFinding(testCase).orElse(null);
     return replayed != null
         && run.occurrences().stream()
-            .anyMatch(it -> it.symptom().matches(replayed.symptom()) || replayed.mayContinueAs(it));
+            .anyMatch(it ->
+                it.symptom().matches(replayed.symptom())
+                    || replayed.mayContinueAs(it)
+                    || measured(testCase).causes().contains(it.symptom().fingerprint()));
+  }
+
+  /**
+   * What a run of a replay counts for a fix. One contradiction can mask another, so an accepted one
+   * is harmless only if shrinking saw the bug beside it.
+   */
+  public PassedReplays asPass(SuiteCase testCase, CaseRunResult run) {
+    if (run.ending() == CaseRunResult.Ending.VALID) {
+      return PassedReplays.ofRun(run.metrics().countedRounds().orElse(1));
+    }
+    List<String> beside = measured(testCase).beside();
+    Predicate<Occurrence> hidesNothing =
+        it ->
+            quarantineOf(it).isPresent()
+                && (it.symptom().kind() != Finding.Kind.CONTRADICTION
+                    || beside.contains(it.symptom().fingerprint()));
+    return !reproducesFinding(testCase, run) && run.occurrences().stream().allMatch(hidesNothing)
+        ? PassedReplays.ofRun(run.metrics().countedRounds().orElse(0))
+        : PassedReplays.NONE;
+  }
+
+  /** How many more runs of a replay must pass after these. */
+  public long passesLeft(SuiteCase testCase, PassedReplays soFar) {
+    return replayedFinding(testCase)
+        .filter(it -> it.isOpen() && it.isReproducible())
+        .map(it -> Math.min(it.replaysUntilGoneAfter(soFar), Scenario.PASSES_MAX - soFar.runs()))
+        .orElse((long) testCase.validRunLimit() - soFar.runs());
+  }
+
+  private Scenario.Measured measured(SuiteCase testCase) {
+    return replayedFinding(testCase)
+        .flatMap(it -> it.sampleOccurrence().scenario())
+        .map(Scenario::measured)
+        .orElse(Scenario.Measured.NONE);
+  }
+
+  int failedReplaysOf(Symptom key) {
+    return failedReplays.getOrDefault(key, 0);
+  }
+
+  PassedReplays passedReplaysOf(Symptom key) {
+    return passedReplays.getOrDefault(key, PassedReplays.NONE);
+  }
+
+  /** Whether an occurrence is of a finding of this or an earlier night. */
+  public boolean isKnown(Occurrence occurrence) {
+    return fingerprints.containsKey(keyOf(occurrence));
   }
 
   /** Returns the key of an occurrence's finding. */
@@ -149,14 +202,13 @@ public final class FindingMatcher {
    * out.
    */
   boolean wasFixed(Symptom key) {
-    FailureRate replays = replayRates.getOrDefault(key, FailureRate.NONE);
     return pastFindings
         .find(key)
         .filter(it ->
             !it.isOpen()
                 || (key.isBroad()
-                    && replays.failed() == 0
-                    && it.isScenarioRuledOutBy(replays.runs())))
+                    && failedReplaysOf(key) == 0
+                    && it.isScenarioRuledOutBy(passedReplaysOf(key))))
         .isPresent();
   }
 

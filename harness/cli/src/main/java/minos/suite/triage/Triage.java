@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
+import minos.results.PassedReplays;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
@@ -170,9 +170,14 @@ public final class Triage {
   }
 
   private TrackedFinding asNotTested(TrackedFinding known) {
-    FailureRate none = FailureRate.NONE;
     Entry night =
-        new Entry(tonight, FindingStatus.KNOWN, none, none, /* risenUnder= */ Optional.empty());
+        new Entry(
+            tonight,
+            FindingStatus.KNOWN,
+            FailureRate.NONE,
+            /* failedReplays= */ 0,
+            PassedReplays.NONE,
+            /* risenUnder= */ Optional.empty());
     return known.with(known.history().plus(night));
   }
 
@@ -251,19 +256,22 @@ public final class Triage {
   }
 
   private TrackedFinding withTonight(TrackedFinding finding, FindingStatus status) {
-    Predicate<SuiteCase> replaysIt = testCase -> isReplayOf(finding, testCase);
-    List<CaseOccurrence> failures = runs.failures(finding.key());
-    int failedReplays =
-        (int) failures.stream().map(CaseOccurrence::testCase).filter(replaysIt).count();
-    FailureRate replays =
-        new FailureRate(
-            failedReplays, failedReplays + runs.passedRuns(finding.store(), replaysIt).total());
-    FailureRate inCases = runs.caseRate(finding);
-    int inOtherScenarios = failures.size() - failedReplays - inCases.failed();
-    FailureRate regular = inCases.plus(new FailureRate(inOtherScenarios, inOtherScenarios));
-    Optional<String> risenUnder = matcher.risenUnder(finding.key()).map(Quarantine::description);
-    return finding.with(
-        finding.history().plus(new Entry(tonight, status, regular, replays, risenUnder)));
+    Symptom key = finding.key();
+    int inOtherScenarios =
+        (int)
+            runs.failures(key).stream()
+                .map(CaseOccurrence::testCase)
+                .filter(it -> it.replay().isPresent() && !isReplayOf(finding, it))
+                .count();
+    Entry night =
+        new Entry(
+            tonight,
+            status,
+            runs.caseRate(finding).plus(new FailureRate(inOtherScenarios, inOtherScenarios)),
+            matcher.failedReplaysOf(key),
+            matcher.passedReplaysOf(key),
+            matcher.risenUnder(key).map(Quarantine::description));
+    return finding.with(finding.history().plus(night));
   }
 
   /** If every failure is in a quarantined case, returns the first case's quarantine entry. */

@@ -21,6 +21,7 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.results.FileAccessException;
+import minos.results.PassedReplays;
 import minos.results.Scenario;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -59,7 +60,7 @@ class ScenarioReplayTest {
             Optional.empty(),
             new Scenario.Measured(roundsBefore, List.of(), List.of()));
     ReplayRuns.Tally first = tally(1, 0);
-    first.validRounds = roundsNow;
+    first.passed = new PassedReplays(1, roundsNow);
 
     assertEquals(runs, new ScenarioReplay(replay(0).console(), threeOfFour).requiredRuns(first));
   }
@@ -206,7 +207,7 @@ class ScenarioReplayTest {
 
   private static ReplayRuns.Tally tally(int valid, int unknown) {
     ReplayRuns.Tally tally = new ReplayRuns.Tally();
-    tally.valid = valid;
+    tally.passed = new PassedReplays(valid, valid);
     tally.unknown = unknown;
     return tally;
   }

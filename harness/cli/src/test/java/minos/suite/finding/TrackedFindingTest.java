@@ -18,6 +18,7 @@ import minos.outcome.Finding;
 import minos.outcome.RunCheck;
 import minos.outcome.stack.Signature;
 import minos.quarantine.Quarantine;
+import minos.results.PassedReplays;
 import minos.suite.SampleCases;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -47,7 +48,8 @@ class TrackedFindingTest {
                   night(number++),
                   FindingStatus.valueOf(words[0]),
                   rate(words[1]),
-                  rate(words[2]),
+                  rate(words[2]).failed(),
+                  new PassedReplays(rate(words[2]).passed(), rate(words[2]).passed()),
                   Optional.empty()));
     }
     var span =

@@ -92,7 +92,8 @@ class BaselineComparisonTest {
                 List.of(),
                 Map.of(),
                 List.of(),
-                false),
+                false,
+                Optional.empty()),
             List.of());
     return SampleCases.suite(
         IntStream.rangeClosed(1, runs)

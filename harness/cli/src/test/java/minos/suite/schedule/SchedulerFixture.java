@@ -119,9 +119,13 @@ abstract class SchedulerFixture {
   }
 
   void acceptBug() {
+    accept(BUG);
+  }
+
+  void accept(Occurrence bug) {
     quarantine.add(
         new Quarantine(
-            new Quarantine.OneFinding(BUG.key().fingerprint(), Optional.empty()),
+            new Quarantine.OneFinding(bug.key().fingerprint(), Optional.empty()),
             "storage",
             "#1",
             LocalDate.MAX,
