@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
 import minos.cluster.World;
@@ -106,7 +107,7 @@ class ShrinkTest {
   }
 
   @Test
-  void with_another_contradiction_than_the_wanted_one_is_only_noted() throws Exception {
+  void with_another_contradiction_is_the_same_bug_unless_that_belongs_elsewhere() throws Exception {
     minos.run.Test test = test("SM01", 1);
     SimulatedRun run = run(test);
     RunSchedule schedule =
@@ -114,16 +115,19 @@ class ShrinkTest {
     Finding wanted =
         Finding.of(RunCheck.HISTORY, true, List.of("A cycle."))
             .with(new Signature("G0", List.of()), Finding.Evidence.of(Optional.empty()));
-    var failing =
-        new FailureReproducer(
-            test,
-            ObjectWorkloads.REGISTER,
-            SYSTEM,
-            BugDetector.HISTORY,
-            Optional.of(WantedBug.exactly(wanted)),
-            new TreeMap<>(),
-            () -> false);
+    Function<Boolean, FailureReproducer> reproducer =
+        belongsElsewhere ->
+            new FailureReproducer(
+                test,
+                ObjectWorkloads.REGISTER,
+                SYSTEM,
+                BugDetector.HISTORY,
+                Optional.of(new WantedBug(wanted, any -> belongsElsewhere)),
+                new TreeMap<>(),
+                () -> false);
+    FailureReproducer failing = reproducer.apply(true);
 
+    assertTrue(reproducer.apply(false).test(schedule));
     assertFalse(failing.test(schedule));
     assertEquals(
         Set.of("contradiction cbcc9ee2: a value out of nowhere"), failing.otherFailures().keySet());

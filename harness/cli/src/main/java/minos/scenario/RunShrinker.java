@@ -93,22 +93,26 @@ public record RunShrinker(
   /**
    * Shrinks one finding of a suite. Its scenario generates new operations, also in the simulation,
    * since fixed ones would miss the bug once the store's timing changes.
+   *
+   * @param isAccepted whether the suite accepts a finding
+   * @param isKnown whether the suite tracks a finding by itself
    */
-  public Result shrink(Symptom symptom, Predicate<Finding> isRecorded, Path results)
+  public Result shrink(
+      Symptom symptom, Predicate<Finding> isAccepted, Predicate<Finding> isKnown, Path results)
       throws FileAccessException, ClusterFailed {
+    Predicate<Finding> isOwn = it -> it.identity(workload.name()).equals(symptom.signature());
+    // A stored outcome has only the first wrong read of ballast.
+    Optional<Finding> wanted =
+        recorded.outcome().distinctFindings().stream()
+            .filter(isOwn.or(it -> it.isSeenByClients() && it.kind() == symptom.kind()))
+            .min(Comparator.comparing(isOwn.negate()::test));
     try (TemporaryResultsFolder folder = TemporaryResultsFolder.create()) {
-      Optional<Finding> finding =
-          runner.isOver()
-              ? Optional.empty()
-              : recheckFindings().stream().filter(isRecorded).findFirst();
-      if (finding.isPresent()) {
-        // A suite tracks each cause as a finding of its own.
+      if (wanted.isPresent() && !runner.isOver()) {
         WantedBug bug =
-            new WantedBug(
-                finding.get(),
-                other -> !other.identity(workload.name()).equals(symptom.signature()));
+            new WantedBug(rechecked(wanted.get()), isOwn.negate().and(isAccepted.or(isKnown)));
         return shrink(
-            new TimedSearch(this, bug, TimedSearch.Purpose.SUITE, folder),
+            new TimedSearch(
+                this, bug, isOwn.negate().and(isAccepted), /* isForSuite= */ true, folder),
             it -> it.symptomClass().fingerprint(),
             folder,
             results);
@@ -125,35 +129,35 @@ public record RunShrinker(
     }
   }
 
-  private List<Finding> recheckFindings() {
-    return TimedSearch.recheckFindings(
-        recorded, workload, Duration.ofNanos(runner.budgetNanos() / 2));
+  /** A stored finding with its operations, which only a new check of the history gives. */
+  private Finding rechecked(Finding stored) {
+    Duration limit = Duration.ofNanos(runner.budgetNanos() / 2);
+    return TimedSearch.recheckFindings(recorded, workload, limit).stream()
+        .min(
+            Comparator.comparing((Finding it) -> !it.isSameBugAs(stored))
+                .thenComparing(it -> !it.symptomClass().equals(stored.symptomClass())))
+        .orElse(stored);
   }
 
   private Optional<ShrinkSearch> searchBesideAccepted(TemporaryResultsFolder folder)
       throws FileAccessException {
     AcceptedFindings accepted = AcceptedFindings.of(system);
-    List<Finding> stored = recorded.outcome().distinctFindings();
     Optional<Finding> wanted =
-        stored.stream()
-            .min(Comparator.comparing(it -> accepted.entryFor(it, workload.name()).isPresent()));
-    Optional<Finding> finding =
-        recheckFindings().stream()
-            .min(Comparator.comparing(it -> wanted.filter(it::isSameBugAs).isEmpty()));
-    if (finding.isEmpty()) {
+        recorded.outcome().distinctFindings().stream()
+            .min(Comparator.comparing(it -> accepted.entryFor(it, workload.name()).isPresent()))
+            // A run that was killed has no stored findings.
+            .or(() ->
+                TimedSearch.recheckFindings(
+                        recorded, workload, Duration.ofNanos(runner.budgetNanos() / 2))
+                    .stream()
+                    .findFirst());
+    if (wanted.isEmpty()) {
       return Optional.empty();
     }
-    AcceptedFindings others = accepted.without(wanted.stream().toList(), workload.name());
-    WantedBug bug =
-        new WantedBug(finding.get(), other -> others.entryFor(other, workload.name()).isPresent());
-    boolean hasAccepted =
-        stored.stream().anyMatch(it -> others.entryFor(it, workload.name()).isPresent());
-    return Optional.of(
-        new TimedSearch(
-            this,
-            bug,
-            hasAccepted ? TimedSearch.Purpose.BESIDE_ACCEPTED : TimedSearch.Purpose.ONLY_BUG,
-            folder));
+    AcceptedFindings others = accepted.without(List.of(wanted.get()), workload.name());
+    Predicate<Finding> isAccepted = it -> others.entryFor(it, workload.name()).isPresent();
+    WantedBug bug = new WantedBug(rechecked(wanted.get()), isAccepted);
+    return Optional.of(new TimedSearch(this, bug, isAccepted, /* isForSuite= */ false, folder));
   }
 
   private Result shrink(

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import minos.check.Checker;
 import minos.check.Limits;
 import minos.check.Validity;
@@ -46,23 +47,26 @@ public final class TimedSearch implements ShrinkSearch {
   private final ShrinkCandidateRun.Context context;
   private final RealTrials<Optional<FinishedRun>> trials;
 
-  /** Only the first may keep the recorded operations. */
-  enum Purpose {
-    /** The run shows no bug but the wanted one, as far as is known. */
-    ONLY_BUG,
-    /** The run has accepted findings, too, so its first contradiction may be one of theirs. */
-    BESIDE_ACCEPTED,
-    /** The scenario must still fail after many commits. */
-    SUITE
-  }
-
-  TimedSearch(RunShrinker job, WantedBug bug, Purpose purpose, TemporaryResultsFolder folder)
+  /**
+   * Prepares the search.
+   *
+   * @param isAccepted whether a finding is that of another bug, which the user has accepted
+   * @param isForSuite whether the scenario must still fail after many commits
+   */
+  TimedSearch(
+      RunShrinker job,
+      WantedBug bug,
+      Predicate<Finding> isAccepted,
+      boolean isForSuite,
+      TemporaryResultsFolder folder)
       throws FileAccessException {
     RecordedRun recorded = job.recorded();
     Test test = recorded.testWithoutUnusedBallast();
     this.job = job;
     this.bug = bug;
-    this.isForSuite = purpose == Purpose.SUITE;
+    this.isForSuite = isForSuite;
+    // The run's first contradiction may then be an accepted one, so its operations are not kept.
+    boolean hasAccepted = recorded.outcome().distinctFindings().stream().anyMatch(isAccepted);
     this.original = failedRun(recorded, job.system(), bug.finding());
     this.context =
         new ShrinkCandidateRun.Context(
@@ -71,16 +75,16 @@ public final class TimedSearch implements ShrinkSearch {
             job.system(),
             folder,
             bug,
-            /* isAccepted= */ isForSuite ? any -> false : bug.belongsElsewhere(),
+            isAccepted,
             /* otherFindingRuns= */ new ConcurrentSkipListMap<>(),
             new AtomicInteger(),
             ConcurrentHashMap.newKeySet(),
             ConcurrentHashMap.newKeySet(),
             new AtomicInteger(),
-            new AtomicBoolean(purpose == Purpose.BESIDE_ACCEPTED));
+            new AtomicBoolean(hasAccepted));
     this.trials =
         new RealTrials<>(
-            purpose == Purpose.ONLY_BUG ? original : original.asScenario(),
+            isForSuite || hasAccepted ? original.asScenario() : original,
             // If the run chose the node of each operation, a replay would miss the leader whenever
             // another node is elected.
             /* keepsOperations= */ !job.system().clientsSwitchNodes(),

@@ -88,9 +88,10 @@ public record FailureReproducer(
                   workload,
                   system,
                   detector,
+                  // Only a description accepts findings, and no described store is simulated.
                   distinguishableFindings(detection, withRetries)
                       .findFirst()
-                      .map(WantedBug::exactly),
+                      .map(it -> new WantedBug(it, /* belongsElsewhere= */ other -> false)),
                   /* otherFailures= */ new ConcurrentSkipListMap<>(),
                   shouldAbort);
           RunSchedule withoutRetries =

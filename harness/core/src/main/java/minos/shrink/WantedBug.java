@@ -20,9 +20,4 @@ public record WantedBug(Finding finding, Predicate<Finding> belongsElsewhere) {
         finding.isSeenByClients() ? other.isSeenByClients() : finding.isSameBugAs(other);
     return isAlike && !belongsElsewhere.test(other);
   }
-
-  /** The bug of a simulated run, which repeats exactly, so that no other anomaly needs to count. */
-  public static WantedBug exactly(Finding finding) {
-    return new WantedBug(finding, other -> !finding.isSameBugAs(other));
-  }
 }

@@ -49,7 +49,8 @@ class WholeRunScenarioTest {
             new TestRunner().within(Duration.ZERO),
             RunShrinker.Listener.NONE);
 
-    minos.run.Test scenario = shrinker.shrink(symptom, any -> true, results).scenario().test();
+    minos.run.Test scenario =
+        shrinker.shrink(symptom, any -> false, any -> false, results).scenario().test();
 
     List<FaultScript.Entry> faults = scenario.faults().script().orElseThrow().entriesByStartTime();
     assertTrue(faults.getLast().startNanos() > recorded.info().test().time().toNanos());

@@ -50,7 +50,10 @@ final class ShrinkProgress implements RunShrinker.Listener {
   }
 
   private void printGoal(Finding finding) {
-    printLine("each smaller run must still show the " + Paint.harmless(finding.title()));
+    printLine(
+        "each smaller run must still show the "
+            + Paint.harmless(finding.title())
+            + (finding.isSeenByClients() ? ", or another sign of that bug" : ""));
   }
 
   @Override

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import minos.cli.BadArguments;
 import minos.cli.ci.ShrunkRuns;
 import minos.cli.options.ResolvedRun;
 import minos.cluster.ClusterFailed;
 import minos.cluster.Deployment;
+import minos.outcome.Finding;
 import minos.report.file.RunReportWriter;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
@@ -130,6 +132,8 @@ final class SuiteShrinker {
     RecordedRun recorded =
         RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Occurrence occurrence = candidate.occurrence();
+    Function<Finding, Occurrence> asOccurrence =
+        it -> Occurrence.of(it, testCase.store(), run.workload().name(), List.of());
     RunShrinker.Result result =
         new RunShrinker(
                 recorded,
@@ -138,7 +142,10 @@ final class SuiteShrinker {
                 runner.within(time),
                 RunShrinker.Listener.NONE)
             .shrink(
-                occurrence.symptom(), it -> occurrence.isOf(it, run.workload().name()), results);
+                occurrence.symptom(),
+                it -> config.matcher().quarantineOf(asOccurrence.apply(it)).isPresent(),
+                it -> config.matcher().isKnown(asOccurrence.apply(it)),
+                results);
     Occurrence shrunk =
         occurrence.withScenario(Optional.of(makePortable(result.scenario(), testCase)));
     if (result.run().isPresent()) {

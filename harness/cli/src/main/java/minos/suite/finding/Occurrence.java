@@ -61,13 +61,6 @@ public record Occurrence(
             .filter(any -> finding.kind() == Finding.Kind.CONTRADICTION));
   }
 
-  /** Whether this came from a finding of a run that was checked again, and so has no cause. */
-  public boolean isOf(Finding finding, String workload) {
-    return finding.kind() == Finding.Kind.CONTRADICTION
-        ? symptomClass.equals(Optional.of(finding.symptomClass(workload)))
-        : symptom.equals(Symptom.of(finding, symptom.store(), workload));
-  }
-
   /** All sets of fault groups that are known to reproduce the finding. */
   public List<List<String>> triggers() {
     return Stream.concat(
@@ -126,7 +119,7 @@ public record Occurrence(
 
   /** How often the scenario failed during shrinking. */
   public FailureRate scenarioFailureRate() {
-    return scenario.map(it -> new FailureRate(it.failedRuns(), it.runs())).orElse(FailureRate.NONE);
+    return scenario.map(FailureRate::of).orElse(FailureRate.NONE);
   }
 
   public Occurrence withScenario(Optional<Scenario> newScenario) {
