@@ -85,7 +85,7 @@ class SideBySideTest {
   void runs_side_by_side_if_the_servers_keep_to_their_own() throws Exception {
     assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
 
-    String output = suite("own", "time: 6s, seed: 1..2");
+    String output = suite("own", "time: 8s, seed: 1..2");
 
     List<Path> runs = RunFolder.foldersIn(folder.resolve("results/exec-read-write"));
     Duration apart =
@@ -93,7 +93,7 @@ class SideBySideTest {
             RunInfo.read(new RunFolder(runs.getFirst())).startTime(),
             RunInfo.read(new RunFolder(runs.getLast())).startTime());
     assertEquals(2, runs.size(), output);
-    assertTrue(apart.abs().toSeconds() < 6, apart + "\n" + output);
+    assertTrue(apart.abs().toSeconds() < 8, apart + "\n" + output);
   }
 
   private String suite(String habit, String matrix, String... arguments) throws IOException {

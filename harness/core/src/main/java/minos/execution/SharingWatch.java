@@ -24,6 +24,7 @@ import minos.time.RealTime;
 
 /** Tells a {@link Neighbourhood} which files and ports the servers of a run use. */
 final class SharingWatch {
+  /** Between two looks at the sockets and the data, while the store is on trial. */
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   /** For so many intervals a store must have served before others may start beside it. */
@@ -32,6 +33,9 @@ final class SharingWatch {
   /** During the trial. A file may be open for only a moment. */
   private static final Duration FILE_INTERVAL = Duration.ofMillis(5);
 
+  /** Afterwards. A look costs milliseconds, which the servers need. */
+  private static final Duration LATER_INTERVAL = Duration.ofSeconds(1);
+
   private final Neighbourhood.Stay stay;
   private final List<Server> servers = new ArrayList<>();
   private final boolean needsFiles;
@@ -39,10 +43,34 @@ final class SharingWatch {
   private final RealTime clock = new RealTime();
   private volatile boolean isOver;
 
-  private record Server(HasRealProcess process, Path dataFolder) {}
+  /** One server, and what it was seen to do with its data folder. */
+  private static final class Server {
+    final HasRealProcess process;
+    final Path dataFolder;
+    private Optional<Long> pid = Optional.empty();
+    private Map<Path, List<Long>> files = Map.of();
 
-  /** The process of a server, and the size and time of each of its files. */
-  private record DataState(Optional<Long> pid, Map<Path, List<Long>> files) {}
+    /** The first process has served before the watch begins, so its start is over. */
+    private int looksSinceStart = TRIAL_INTERVALS;
+
+    Server(HasRealProcess process, Path dataFolder) {
+      this.process = process;
+      this.dataFolder = dataFolder;
+    }
+
+    /** Since the last call. Faults and restarts change files, too, and do not count. */
+    boolean hasWritten() throws FaultNotInjected {
+      Map<Path, List<Long>> filesBefore = files;
+      Optional<Long> pidBefore = pid;
+      files = sizesAndTimes(dataFolder);
+      pid = process.localPids().stream().min(Long::compare);
+      boolean hasKeptRunning = pid.isPresent() && pid.equals(pidBefore);
+      if (pid.isEmpty() || (pidBefore.isPresent() && !hasKeptRunning)) {
+        looksSinceStart = 0;
+      }
+      return hasKeptRunning && ++looksSinceStart > TRIAL_INTERVALS && !files.equals(filesBefore);
+    }
+  }
 
   /**
    * Prepares to watch a cluster that has started.
@@ -76,21 +104,26 @@ final class SharingWatch {
 
   private void watch() {
     try {
-      Path dataFolder = servers.getFirst().dataFolder().toRealPath();
+      Path dataFolder = servers.getFirst().dataFolder.toRealPath();
       OutsidePlaces places = new OutsidePlaces(Objects.requireNonNull(dataFolder.getParent()));
-      while (!isOver && isStarting.getAsBoolean()) {
-        look(places, FILE_INTERVAL);
-      }
       // Files that are opened for each write can escape every look. So the data must be seen.
       boolean hasOwnData = !needsFiles;
-      List<DataState> before = dataStates();
       int intervals = 0;
       while (!isOver) {
-        look(places, ++intervals <= TRIAL_INTERVALS ? FILE_INTERVAL : INTERVAL);
-        hasOwnData = hasOwnData || (hasWrittenSince(before) && !isOver);
+        boolean isOnTrial = !stay.isSeparate();
+        for (Server server : servers) {
+          hasOwnData = hasOwnData || (isOnTrial && server.hasWritten() && !isOver);
+        }
         if (intervals >= TRIAL_INTERVALS && hasOwnData) {
           stay.keepsOwnData();
         }
+        boolean isServing = !isStarting.getAsBoolean();
+        if (isOnTrial) {
+          look(places, INTERVAL, intervals < TRIAL_INTERVALS ? FILE_INTERVAL : INTERVAL);
+        } else {
+          look(places, LATER_INTERVAL, LATER_INTERVAL);
+        }
+        intervals += isServing ? 1 : 0;
       }
       if (intervals > TRIAL_INTERVALS && !hasOwnData) {
         stay.provesNothing("Minos saw no write to {data}, so its data may be in a fixed folder");
@@ -100,47 +133,29 @@ final class SharingWatch {
     }
   }
 
-  /** Takes one interval. */
-  private void look(OutsidePlaces places, Duration fileInterval) throws FaultNotInjected {
+  private void look(OutsidePlaces places, Duration length, Duration fileInterval)
+      throws FaultNotInjected {
     List<Long> pids = new ArrayList<>();
     for (Server server : servers) {
-      pids.addAll(server.process().localPids());
+      pids.addAll(server.process.localPids());
     }
     stay.uses(places.socketsAndMappings(pids));
-    long end = clock.nanos() + INTERVAL.toNanos();
+    long end = clock.nanos() + length.toNanos();
     while (!isOver && clock.nanos() < end) {
       stay.uses(places.openFiles(pids));
       Polling.pause(fileInterval);
     }
   }
 
-  /** A fault or a restart changes files, too, so only a server that has kept running counts. */
-  private boolean hasWrittenSince(List<DataState> before) throws FaultNotInjected {
-    List<DataState> now = dataStates();
-    for (int index = 0; index < servers.size(); index++) {
-      DataState earlier = before.get(index);
-      if (earlier.pid().isPresent()
-          && earlier.pid().equals(now.get(index).pid())
-          && !earlier.files().equals(now.get(index).files())) {
-        return true;
+  private static Map<Path, List<Long>> sizesAndTimes(Path folder) {
+    Map<Path, List<Long>> files = new HashMap<>();
+    try {
+      for (Path file : Folders.files(folder)) {
+        files.put(file, List.of(file.toFile().length(), file.toFile().lastModified()));
       }
+    } catch (IOException | UncheckedIOException e) {
+      files.put(folder, List.of()); // A file has vanished, which is a change, too.
     }
-    return false;
-  }
-
-  private List<DataState> dataStates() throws FaultNotInjected {
-    List<DataState> states = new ArrayList<>();
-    for (Server server : servers) {
-      Map<Path, List<Long>> files = new HashMap<>();
-      try {
-        for (Path file : Folders.files(server.dataFolder())) {
-          files.put(file, List.of(file.toFile().length(), file.toFile().lastModified()));
-        }
-      } catch (IOException | UncheckedIOException e) {
-        files.put(server.dataFolder(), List.of()); // A file has vanished, which is a change, too.
-      }
-      states.add(new DataState(server.process().localPids().stream().min(Long::compare), files));
-    }
-    return states;
+    return files;
   }
 }

@@ -74,6 +74,13 @@ public final class Neighbourhood {
       }
     }
 
+    /** Whether the store has shown that it shares nothing, as far as is known. */
+    public boolean isSeparate() {
+      synchronized (Neighbourhood.this) {
+        return store.isSeparate();
+      }
+    }
+
     /** Tells why the run cannot show that. */
     public void provesNothing(String why) {
       synchronized (Neighbourhood.this) {
