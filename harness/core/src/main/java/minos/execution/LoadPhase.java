@@ -54,6 +54,7 @@ final class LoadPhase {
   private static final Duration LIVE_CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   private static final MinosLog LOG = MinosLog.of(LoadPhase.class);
+  private static final String CANCELLED = "Minos ended this run early";
 
   private final RunRequest request;
   private final RunListener listener;
@@ -198,29 +199,11 @@ final class LoadPhase {
               .plusTested(notTestedFinder.attemptedSubjects(result)),
           liveChecker,
           sightings);
-    } catch (UnexpectedReplyException e) {
-      return new Result(
-          startedInfo,
-          RunTrustCheck.outcome(e),
-          faultsUntilAbort("the run was aborted"),
-          Coverage.NONE,
-          liveChecker,
-          sightings);
     } catch (RuntimeException e) {
-      if (isCancelled) {
-        // Nothing went wrong, and a violation that it has found needs no excuse.
-        String why = "Minos ended this run early";
-        Outcome ended =
-            Outcome.EMPTY.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.HINT, List.of(why + ".")));
-        return new Result(
-            startedInfo, ended, faultsUntilAbort(why), Coverage.NONE, liveChecker, sightings);
-      }
-      LOG.error("the run was aborted", e);
-      Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
       return new Result(
           startedInfo,
-          aborted,
-          faultsUntilAbort("the run was aborted"),
+          outcomeOfAbort(e),
+          faultsUntilAbort(),
           Coverage.NONE,
           liveChecker,
           sightings);
@@ -240,8 +223,22 @@ final class LoadPhase {
             cluster.foreignCall().map(RepeatabilityCheck::foreignThreadDoubts).orElse(List.of()));
   }
 
+  private Outcome outcomeOfAbort(RuntimeException cause) {
+    if (cause instanceof UnexpectedReplyException reply) {
+      return RunTrustCheck.outcome(reply);
+    }
+    if (isCancelled) {
+      // Nothing went wrong, and a violation that the run has found needs no excuse.
+      return Outcome.EMPTY.withDoubts(
+          Doubt.of(RunCheck.RUN, Doubt.Rank.HINT, List.of(CANCELLED + ".")));
+    }
+    LOG.error("the run was aborted", cause);
+    return Outcome.aborted("The run was aborted: " + cause.getMessage() + ".");
+  }
+
   /** An aborted run can still have a violation, whose report and replay need the faults. */
-  private List<FaultRecord> faultsUntilAbort(String why) {
+  private List<FaultRecord> faultsUntilAbort() {
+    String why = isCancelled ? CANCELLED : "the run was aborted";
     return runner.map(Runner::faults).orElse(List.of()).stream()
         .map(fault -> fault.healed() ? fault : fault.asUnobserved(why))
         .map(RunMasker::mask)
