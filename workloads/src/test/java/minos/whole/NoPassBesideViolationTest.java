@@ -107,6 +107,19 @@ class NoPassBesideViolationTest {
 
   @Test
   @Tag("nightly")
+  void calls_a_finding_gone_in_the_first_night_after_its_fix_beside_an_accepted_one()
+      throws IOException {
+    quarantine = "{finding: 1e3ff2c1, owner: a, reason: b, expires: 2999-01-01}";
+    String findings = "--findings=" + folder.resolve("found");
+    String unused = suite(1, "garbage stale", findings, "--budget=50s");
+
+    String night = suite(2, "garbage", findings);
+
+    assertTrue(night.contains("gone      " + STALE_READS), night);
+  }
+
+  @Test
+  @Tag("nightly")
   void is_like_shrink_and_replay_which_confirm_the_fix_of_one_bug_beside_an_accepted_one()
       throws IOException {
     acceptStaleReads();

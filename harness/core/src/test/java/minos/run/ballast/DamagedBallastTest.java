@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import minos.cluster.Client.Completion;
@@ -62,10 +63,10 @@ class DamagedBallastTest {
 
   @Test
   void does_not_make_a_lost_key_look_like_a_stale_read() {
-    AtomicInteger reads = new AtomicInteger();
+    Random random = new Random(1);
 
     List<Finding> findings =
-        findingsIfLongValuesBecome(text -> reads.incrementAndGet() % 5 == 0 ? flipped(text) : null);
+        findingsIfLongValuesBecome(text -> random.nextInt(3) == 0 ? flipped(text) : null);
 
     assertTrue(
         findings.stream().anyMatch(it -> it.summary().contains("so it was lost")),
