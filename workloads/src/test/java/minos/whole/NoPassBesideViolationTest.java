@@ -47,6 +47,7 @@ class NoPassBesideViolationTest {
       read: {http: "GET http://{address}:{client}/{key}", absent: 404}
       write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
       state: {http: "GET http://{address}:{client}/state"}
+      promises: {faults: [partition, pause]}
       """;
   private static final String STALE_READS = "ad1c7dca";
 
