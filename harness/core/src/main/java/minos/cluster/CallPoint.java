@@ -31,11 +31,15 @@ public record CallPoint(
   /** This kind matches a write to any file. */
   public static final String NEXT_WRITE = "next write";
 
+  private static final Pattern NEEDS_SPACE =
+      Pattern.compile("(write|allocate|create|rename|link) ");
+
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(
           "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
-              + "hold (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|go on|fail)");
+              + "hold (?<millis>\\d{1,5}) ms; "
+              + "(?<action>kill|power loss|torn write|go on|fail|short write|failed sync)");
 
   /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {
@@ -43,10 +47,39 @@ public record CallPoint(
     POWER_LOSS,
     GO_ON,
     /** The call fails with ENOSPC. */
-    FAIL;
+    FAIL,
+    /** The power fails when only the first page of a write has reached the disk. */
+    TORN_WRITE,
+    /** A write ends with its first page, and the next write or sync of that file gets ENOSPC. */
+    SHORT_WRITE,
+    /** A sync fails with EIO. Its pages stay readable, but no later sync writes them. */
+    FAILED_SYNC;
 
     public boolean kills() {
-      return this == KILL || this == POWER_LOSS;
+      return this == KILL || losesPower();
+    }
+
+    public boolean losesPower() {
+      return this == POWER_LOSS || this == TORN_WRITE;
+    }
+
+    /** Whether the server gets an error, after which it may exit. */
+    public boolean fails() {
+      return this == FAIL || this == SHORT_WRITE || this == FAILED_SYNC;
+    }
+
+    public boolean cutsWrite() {
+      return this == TORN_WRITE || this == SHORT_WRITE;
+    }
+
+    /** Whether Linux can answer a kind of call in this way. */
+    public boolean appliesTo(String kind) {
+      return switch (this) {
+        case KILL, POWER_LOSS, GO_ON -> true;
+        case FAIL -> NEEDS_SPACE.matcher(kind).lookingAt();
+        case TORN_WRITE, SHORT_WRITE -> kind.startsWith("write ");
+        case FAILED_SYNC -> kind.startsWith("fsync ");
+      };
     }
 
     String label() {

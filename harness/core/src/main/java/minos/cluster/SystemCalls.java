@@ -1,9 +1,10 @@
 package minos.cluster;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import minos.cluster.capability.HasSystemCalls;
 
@@ -15,6 +16,13 @@ public interface SystemCalls {
   /** Empty if the calls of the node are not intercepted. */
   static Optional<SystemCalls> of(Node node) {
     return node.find(HasSystemCalls.class).flatMap(HasSystemCalls::systemCalls);
+  }
+
+  /** The error paths of each node whose calls are intercepted. */
+  static SortedMap<String, List<SeenErrorPath>> errorPathsOf(List<Node> nodes) {
+    SortedMap<String, List<SeenErrorPath>> byNode = new TreeMap<>();
+    nodes.forEach(node -> of(node).ifPresent(it -> byNode.put(node.name(), it.errorPaths())));
+    return byNode;
   }
 
   /**
@@ -41,8 +49,7 @@ public interface SystemCalls {
     LARGE_FILE(
         "overwritten pages beyond the first 128 MB of the files",
         "let the store use smaller files"),
-    FOLDER_RENAME("some renames of folders, or between folders", "review that code"),
-    FAILED_SYNC("the data of a failed fsync", "review that code");
+    FOLDER_RENAME("some renames of folders, or between folders", "review that code");
 
     private final String description;
     private final String remedy;
@@ -62,7 +69,7 @@ public interface SystemCalls {
 
     /** Whether a missing fsync may go unnoticed because this data survives. */
     public boolean mayHideMissingSync() {
-      return this != FOLDER_RENAME && this != FAILED_SYNC;
+      return this != FOLDER_RENAME;
     }
   }
 
@@ -112,6 +119,9 @@ public interface SystemCalls {
 
   Kinds kindCounts();
 
-  /** Counts hits in a map shared with other runs. */
-  default void countHitsIn(Map<String, Integer> hitsByKind) {}
+  /** The error paths of the calls that this node has made. */
+  List<SeenErrorPath> errorPaths();
+
+  /** Ends the first start of the node, and counts its error paths together with other runs. */
+  void beginLoad(ErrorPathCounts counts);
 }

@@ -10,6 +10,8 @@ import minos.check.Verdict;
 import minos.cluster.Capability;
 import minos.cluster.Cluster;
 import minos.cluster.ClusterFailed;
+import minos.cluster.Node;
+import minos.cluster.SystemCalls;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 import minos.fault.inject.ActiveFaultJournal;
@@ -252,7 +254,9 @@ public final class RunExecution implements Job<FinishedRun, Exception> {
     try (ActiveFaultJournal journal = openJournal(folder);
         ProbedCluster probed = startAndProbe(folder, time)) {
       Cluster cluster = probed.cluster();
-      storeMemory.shareSystemCallHits(cluster.nodes());
+      for (Node node : cluster.nodes()) {
+        SystemCalls.of(node).ifPresent(calls -> calls.beginLoad(storeMemory.errorPaths()));
+      }
       sendsMarks =
           cluster.sightingLog().isPresent()
               && request.runnableTest().workload().writesUniqueValues()

@@ -304,6 +304,16 @@ public enum BuiltInFaultType implements FaultType {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }
 
+  /** The type of the faults that do this at a system call. */
+  public static BuiltInFaultType ofCallAction(CallPoint.Action action) {
+    return switch (action) {
+      case KILL -> CRASH_AT_CALL;
+      case POWER_LOSS, TORN_WRITE -> POWER_LOSS_AT_CALL;
+      case GO_ON -> STALL_AT_CALL;
+      case FAIL, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
+    };
+  }
+
   /**
    * Returns the target's weight, but 0 for an upgrade of only some nodes, because operators usually
    * upgrade all.

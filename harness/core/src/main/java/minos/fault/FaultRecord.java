@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath;
 import minos.cluster.Grudge;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
@@ -189,6 +191,18 @@ public record FaultRecord(
   /** The nodes that the fault hit, even if injection partly failed; empty if none or unknown. */
   public Set<String> nodes() {
     return value == null ? Set.of() : value.nodes();
+  }
+
+  /** The error paths that the fault has taken, at most one on each node. */
+  public List<ErrorPath> errorPaths() {
+    return value == null || !proven()
+        ? List.of()
+        : value
+            .callPoints()
+            // A server that exits in the restart before the call leaves the call open.
+            .filter(point -> !point.kind().startsWith(CallPoint.ANY_KIND_PREFIX))
+            .flatMap(point -> ErrorPath.of(point).stream())
+            .toList();
   }
 
   /** Whether the fault is proven to have taken effect on all its targets. */

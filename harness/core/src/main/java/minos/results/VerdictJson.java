@@ -189,6 +189,9 @@ public final class VerdictJson {
     if (background.syscallKinds().seen() > 0) {
       tested.set("kindsOfCalls", JSON.valueToTree(background.syscallKinds()));
     }
+    if (!background.errorPaths().states().isEmpty()) {
+      tested.set("errorPaths", JSON.valueToTree(background.errorPaths().labels()));
+    }
     background
         .situations()
         .forEach((situation, count) ->

@@ -3,6 +3,7 @@ package minos.run;
 import java.util.List;
 import java.util.Map;
 import minos.check.Verdict;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.fault.Situation;
@@ -20,12 +21,19 @@ public record BackgroundResults(
     Ballast ballast,
     Map<StoreEvent.Kind, Long> maintenance,
     SystemCalls.Kinds syscallKinds,
+    ErrorPathTable errorPaths,
     Map<Situation, Integer> situations,
     Replicas replicas,
     List<Verdict> verdicts) {
   public static final BackgroundResults NONE =
       new BackgroundResults(
-          Ballast.NONE, Map.of(), SystemCalls.Kinds.NONE, Map.of(), Replicas.NONE, List.of());
+          Ballast.NONE,
+          Map.of(),
+          SystemCalls.Kinds.NONE,
+          ErrorPathTable.EMPTY,
+          Map.of(),
+          Replicas.NONE,
+          List.of());
 
   /** This and {@link #REPLICAS} are the checker names in {@link #verdicts}. */
   public static final String BALLAST = "ballast";

@@ -7,12 +7,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.check.Validity;
 import minos.cluster.Deployment;
-import minos.cluster.Node;
-import minos.cluster.SystemCalls;
+import minos.cluster.ErrorPath;
+import minos.cluster.ErrorPathCounts;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
-import minos.fault.FaultValue;
 import minos.fault.Situation;
 import minos.fault.schedule.OpeningCoverage;
 
@@ -25,12 +24,12 @@ import minos.fault.schedule.OpeningCoverage;
  */
 public final class StoreMemory {
   /**
-   * Added to a system call's hit count if the server failed to restart after a fault at that call.
-   * Faults prefer rarely hit calls, so later runs avoid this one.
+   * Added to the hits of a crash point's error paths if the server failed to restart after a fault
+   * there. Faults prefer rarely hit paths, so later runs avoid these.
    */
   private static final int FATAL_CALL_PENALTY = 30;
 
-  private final Map<String, Integer> hitsBySystemCall = new ConcurrentHashMap<>();
+  private final ErrorPathCounts errorPaths = new ErrorPathCounts();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
   private volatile boolean refusesMarks;
 
@@ -56,10 +55,9 @@ public final class StoreMemory {
   /** The setup in which Minos probed how much ballast (background writes) the store accepts. */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
-  /** Makes the nodes share their system call hit counts with other runs. */
-  public void shareSystemCallHits(List<Node> nodes) {
-    nodes.forEach(
-        node -> SystemCalls.of(node).ifPresent(calls -> calls.countHitsIn(hitsBySystemCall)));
+  /** How often the runs have aimed at each error path. */
+  public ErrorPathCounts errorPaths() {
+    return errorPaths;
   }
 
   /** Counts a situation: a cluster state that only several faults in the right order reach. */
@@ -85,6 +83,12 @@ public final class StoreMemory {
     for (FaultRecord fault : faults) {
       if (fault.effective() && fault.observed()) {
         testedTypes.add(fault.fault().type());
+      } else {
+        // Clients could not have seen the effect, so the path is still due.
+        for (ErrorPath path : fault.errorPaths()) {
+          errorPaths.addHits(path, -Math.min(1, errorPaths.hits(path)));
+          errorPaths.addMiss(path);
+        }
       }
     }
   }
@@ -115,12 +119,10 @@ public final class StoreMemory {
     // later runs prefer untested faults, so it would end each of them, too.
     fatal.stream().filter(FaultRecord::effective).forEach(it -> testedTypes.add(it.fault().type()));
     for (FaultRecord fault : unhealed) {
-      FaultValue value = fault.value();
-      if (value != null && fault.proven()) {
-        value
-            .callPoints()
-            .forEach(
-                point -> hitsBySystemCall.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));
+      for (ErrorPath fatalPath : fault.errorPaths()) {
+        for (ErrorPath.Answer answer : ErrorPath.Answer.values()) {
+          errorPaths.addHits(new ErrorPath(fatalPath.point(), answer), FATAL_CALL_PENALTY);
+        }
       }
     }
   }

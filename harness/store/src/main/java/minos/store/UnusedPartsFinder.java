@@ -23,11 +23,7 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
 
   List<NotTested> entries() {
     return Stream.of(
-            openQuestions(),
-            unsentOperations(),
-            store.unusedParts().stream(),
-            untestedLateRetries(),
-            unusedSettings())
+            openQuestions(), unsentOperations(), store.unusedParts().stream(), unusedSettings())
         .flatMap(entries -> entries)
         .toList();
   }
@@ -104,20 +100,6 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
     return workloads.sampleOps(workload).stream()
         .map(StoreOperations::operationName)
         .collect(Collectors.toSet());
-  }
-
-  private Stream<NotTested> untestedLateRetries() {
-    if (store.clients().requests().values().stream()
-        .noneMatch(call -> call.request().isRetryable())) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        new NotTested(
-            Kind.OPERATIONS,
-            Importance.HIGH,
-            "a request that is repeated after a restart",
-            "Minos repeats a {request-id} only at once",
-            "repeat it later in a client program"));
   }
 
   /**

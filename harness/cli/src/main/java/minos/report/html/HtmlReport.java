@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import minos.cluster.ErrorPathTable;
 import minos.outcome.Finding;
+import minos.report.ErrorPathRows;
 import minos.report.FaultPeriod;
 import minos.report.html.chart.ClockChart;
 import minos.report.html.chart.Html;
@@ -74,6 +76,7 @@ public final class HtmlReport {
       ZoomChart.writeSection(markup, timeline);
     }
     writeFaults();
+    writeErrorPaths();
     writeClocks();
     writeLog();
     writeLatencies();
@@ -94,6 +97,23 @@ public final class HtmlReport {
         Html.note(markup, "The rarest stacks come first; all threads are in stacks-NODE.txt.");
       }
     }
+  }
+
+  private void writeErrorPaths() {
+    ErrorPathTable table = run.finished().coverage().background().errorPaths();
+    if (table.states().isEmpty()) {
+      return;
+    }
+    markup.textTag("h2", "Error paths: " + table.summary());
+    markup.open("div", "class", "scroll").open("table");
+    Html.headings(markup, ErrorPathRows.headings().stream());
+    for (List<String> row : ErrorPathRows.of(table)) {
+      markup.open("tr");
+      row.forEach(cell -> markup.textTag("td", cell));
+      markup.close();
+    }
+    markup.close().close();
+    Html.note(markup, ErrorPathRows.LEGEND);
   }
 
   private void writeClocks() {

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.StoreEvent;
-import minos.cluster.SystemCalls;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.run.BackgroundResults;
@@ -34,9 +34,9 @@ public final class CoverageText {
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
     leaderChanges(coverage).ifPresent(events::add);
-    SystemCalls.Kinds syscalls = coverage.background().syscallKinds();
-    if (syscalls.hit() > 0) {
-      events.add("faults at " + syscalls.hit() + " of " + syscalls.seen() + " crash points");
+    ErrorPathTable errorPaths = coverage.background().errorPaths();
+    if (!errorPaths.states().isEmpty()) {
+      events.add("error paths: " + errorPaths.summary());
     }
     faults(run.faultPeriods()).ifPresent(events::add);
     lines.add(String.join(" · ", events));

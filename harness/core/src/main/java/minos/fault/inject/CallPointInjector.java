@@ -1,8 +1,9 @@
 package minos.fault.inject;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import minos.cluster.CallPoint;
@@ -10,6 +11,7 @@ import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.SystemCalls;
+import minos.cluster.capability.HasPowerSupply;
 import minos.fault.FaultExposure;
 import minos.fault.NodeChange;
 
@@ -17,7 +19,7 @@ import minos.fault.NodeChange;
 final class CallPointInjector implements SingleNodeFaultInjector {
   private final Object linkLock;
 
-  private final Set<String> nodesWithFailedCall = new HashSet<>();
+  private final Map<String, CallPoint.Action> errorByNode = new HashMap<>();
   private volatile boolean isDisarmed;
 
   /**
@@ -60,8 +62,8 @@ final class CallPointInjector implements SingleNodeFaultInjector {
         maybeHit.orElseThrow(() ->
             new FaultNotApplicableException(
                 node.name() + " " + whyMissed(callPoint, systemCalls.seenKinds())));
-    if (callPoint.action() == CallPoint.Action.FAIL) {
-      nodesWithFailedCall.add(node.name());
+    if (callPoint.action().fails()) {
+      errorByNode.put(node.name(), callPoint.action());
       node.mayEnd(/* mayExit= */ true);
     }
     synchronized (linkLock) {
@@ -76,7 +78,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
             List.of(
                 "%s: %s at %s: %s".formatted(node.name(), state, hit.file(), hit.point().label())));
     Optional<DiskUse> diskUse =
-        callPoint.action() == CallPoint.Action.POWER_LOSS ? DiskUse.of(node) : Optional.empty();
+        callPoint.action().losesPower() ? DiskUse.of(node) : Optional.empty();
     diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
     // The power loss kept any data whose syncs Minos could not track.
     boolean hasUntrackedData = diskUse.flatMap(DiskUse::blindness).isPresent();
@@ -102,15 +104,23 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     systemCallsOf(node).release();
-    if (nodesWithFailedCall.remove(node.name())) {
+    List<String> evidence = new ArrayList<>();
+    CallPoint.Action error = errorByNode.remove(node.name());
+    if (error != null) {
       // After an I/O error, a correct server may exit or refuse writes until it is restarted.
-      node.kill();
+      if (error == CallPoint.Action.FAILED_SYNC && node.state() == Node.State.RUNNING) {
+        node.require(HasPowerSupply.class).losePower(); // only that shows what the disk lacks
+        DiskUse.of(node).ifPresent(it -> evidence.add(it.describe(node.name())));
+      } else {
+        node.kill();
+      }
       node.mayEnd(/* mayExit= */ false);
     }
     if (node.state() == Node.State.GONE && !stillFaulty.contains(node.name())) {
       node.start();
     }
-    return List.of(node.name() + ": " + node.state());
+    evidence.add(node.name() + ": " + node.state());
+    return evidence;
   }
 
   private static SystemCalls systemCallsOf(Node node) throws FaultNotInjected {

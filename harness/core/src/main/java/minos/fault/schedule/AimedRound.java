@@ -6,19 +6,22 @@ import static minos.fault.schedule.DenseFaults.PARTITION;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
+import minos.cluster.ErrorPath;
 import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultType;
+import minos.fault.FaultValue;
 import minos.fault.NodeChange;
 
 /**
@@ -27,8 +30,9 @@ import minos.fault.NodeChange;
  */
 record AimedRound(DenseTargets targets, RoundBuilder steps) {
   /** A slow call lets the other threads of a server acknowledge what it has yet to store. */
-  private static final int HOLD_MILLIS = 50;
+  static final int HOLD_MILLIS = 50;
 
+  private static final int RESTART_FAILOVERS = 3;
   private static final int AT_CALL_PERCENT = 75;
   private static final String NEXT_CALL = CallPoint.NUMBERED_KIND_PREFIX + 1;
 
@@ -50,40 +54,29 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
    */
   List<RoundStep> takeAwayCopies() {
     return onBareMajority(
+        DenseTargets::followers,
         AimedRound::holders,
         () -> {
           steps.await(StoreEvent.Kind.UNSYNCED_WRITE, RoundStep.Purpose.WEAK_MOMENT);
           // An ordinary power loss takes so long that the sync of the next write may save this one.
           return steps.has(BuiltInFaultType.POWER_LOSS_AT_CALL::equals)
                   && steps.percentChance(AT_CALL_PERCENT)
-              ? atCall(NEXT_CALL, CallPoint.Action.POWER_LOSS, AimedRound::lateNode)
+              ? losePowerAtNextCall()
               : steps.injectOn(FaultType::losesPowerImmediately, AimedRound::othersThanHolders);
         });
   }
 
-  /**
-   * A rare skipped sync is made up for within milliseconds, so only a fault that waits at the next
-   * write is in time.
-   */
-  List<RoundStep> losePowerAfterSkippedSync() {
+  /** See {@link #onBareMajority}; the node to strike is given. */
+  List<RoundStep> onBareMajorityWith(String node, Supplier<RoundStep> strike) {
+    List<String> others =
+        Stream.concat(Stream.of(targets.leader()), targets.followers().stream())
+            .filter(it -> !it.equals(node))
+            .toList();
+    List<String> laggards = others.reversed().subList(0, targets.minoritySize());
     return onBareMajority(
-        AimedRound::leaderSide,
-        () -> atCall(CallPoint.REPEATED_WRITE, CallPoint.Action.POWER_LOSS, AimedRound::anyHolder));
-  }
-
-  /**
-   * Fails a write, lets the node acknowledge it all the same, and restarts the node before a
-   * snapshot can repair its files.
-   */
-  List<RoundStep> failWrite() {
-    return onBareMajority(
-        AimedRound::leaderSide,
-        () -> {
-          RoundStep restart =
-              atCall(CallPoint.NEXT_WRITE, CallPoint.Action.FAIL, AimedRound::anyHolder);
-          steps.sleepUpToMillis(HOLD_MILLIS);
-          return restart;
-        });
+        (now, type) -> now.onNodes(type, laggards),
+        now -> others.subList(0, targets.minoritySize()),
+        strike);
   }
 
   /**
@@ -93,12 +86,14 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
    * @param strike adds the fault, and returns the step that heals it
    */
   private List<RoundStep> onBareMajority(
-      Function<DenseTargets, List<String>> otherHolders, Supplier<RoundStep> strike) {
+      BiFunction<DenseTargets, FaultType, Fault> cutOffLaggards,
+      Function<DenseTargets, List<String>> otherHolders,
+      Supplier<RoundStep> strike) {
     if (targets.followers().isEmpty()) {
       steps.add(strike.get());
       return steps.finish();
     }
-    RoundStep laggardHeal = leaveBareMajority();
+    RoundStep laggardHeal = leaveBareMajority(cutOffLaggards);
     RoundStep restart = strike.get();
     RoundStep holderHeal = steps.injectOn(PARTITION, otherHolders);
     steps.add(restart);
@@ -115,7 +110,7 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
     List<RoundStep> laggardHeals = new ArrayList<>();
     List<RoundStep> laterHeals = new ArrayList<>();
     if (canPartition()) {
-      laggardHeals.add(leaveBareMajority());
+      laggardHeals.add(leaveBareMajority(DenseTargets::followers));
       steps.add(new RoundStep.RunLoad(/* electionTimes= */ 1));
       laterHeals.add(steps.inject(PARTITION, DenseTargets::leaderInLargestMinority));
     }
@@ -144,8 +139,34 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
     return steps.finish();
   }
 
-  private RoundStep leaveBareMajority() {
-    RoundStep heal = steps.inject(PARTITION, DenseTargets::followers);
+  boolean canRestartInThePast() {
+    return steps.has(BuiltInFaultType.CLOCK_JUMP::equals)
+        && steps.has(BuiltInFaultType.KILL::equals);
+  }
+
+  /**
+   * Restarts all nodes with a clock that is behind the time of their last writes. A store that
+   * orders changes by time must remember the latest one across that.
+   */
+  List<RoundStep> restartInThePast() {
+    Map<String, NodeChange> jumps = new TreeMap<>();
+    // Longer than any restart that is not a failure.
+    long millis = RESTART_FAILOVERS * Duration.ofNanos(targets.view().failoverNanos()).toMillis();
+    ClockSetting jump = targets.view().bounds().limit(new ClockSetting.Jump(-millis));
+    List<String> nodes = targets.roles().mainRole().nodes();
+    nodes.forEach(node -> jumps.put(node, new NodeChange.Clock(jump)));
+    RoundStep clockHeal =
+        steps.inject(
+            BuiltInFaultType.CLOCK_JUMP::equals,
+            (now, type) ->
+                new Fault.Resolved(Fault.onNodes(type, nodes), new FaultValue.Changes(jumps)));
+    steps.add(steps.inject(BuiltInFaultType.KILL::equals, nodes));
+    healAfterReads(clockHeal);
+    return steps.finish();
+  }
+
+  private RoundStep leaveBareMajority(BiFunction<DenseTargets, FaultType, Fault> cutOffLaggards) {
+    RoundStep heal = steps.inject(PARTITION, cutOffLaggards);
     steps.await(StoreEvent.Kind.WRITE, RoundStep.Purpose.MAJORITY);
     return heal;
   }
@@ -175,35 +196,11 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
         .orElse(othersThanHolders(now).getFirst());
   }
 
-  /** A connected follower, or the only node. */
-  private static String anyHolder(DenseTargets now) {
-    return now.followers().stream().findFirst().orElseGet(now::leader);
-  }
-
-  /** The leader with the largest minority of nodes that no fault affects. */
-  private static List<String> leaderSide(DenseTargets now) {
-    Set<String> struck =
-        now.view().activeFaults().stream()
-            .filter(it -> !it.fault().type().isNodePartition())
-            .flatMap(it -> it.nodes().stream())
-            .collect(Collectors.toSet());
-    return Stream.concat(
-            Stream.of(now.leader()), now.followers().stream().filter(it -> !struck.contains(it)))
-        .limit(now.minoritySize())
-        .toList();
-  }
-
-  private RoundStep atCall(
-      String kind, CallPoint.Action action, Function<DenseTargets, String> node) {
-    FaultType wanted =
-        action == CallPoint.Action.FAIL
-            ? BuiltInFaultType.ERROR_AT_CALL
-            : BuiltInFaultType.POWER_LOSS_AT_CALL;
-    CallPoint point =
-        new CallPoint(kind, /* isAfterCall= */ false, HOLD_MILLIS, action, CallPoint.Timing.NOW);
+  private RoundStep losePowerAtNextCall() {
+    CallPoint point = ErrorPath.Answer.POWER_LOSS.at(NEXT_CALL, HOLD_MILLIS, CallPoint.Timing.NOW);
     return steps.inject(
-        wanted::equals,
-        (now, type) -> RoundBuilder.changing(type, node.apply(now), new NodeChange.AtCall(point)));
+        BuiltInFaultType.POWER_LOSS_AT_CALL::equals,
+        (now, type) -> RoundBuilder.changing(type, lateNode(now), new NodeChange.AtCall(point)));
   }
 
   static Fault setClockBack(DenseTargets now, FaultType type) {

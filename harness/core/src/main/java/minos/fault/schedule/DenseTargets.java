@@ -173,6 +173,13 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
     return !roles.areNamed() || drawMatching(type, this::namesMainRole).isPresent();
   }
 
+  /** Whether the type is selected for the role of a node. */
+  boolean isSelectedFor(String node, FaultType type) {
+    Predicate<Fault> namesRole =
+        fault -> fault.role().equals(Optional.of(roles.roleOf(node).name()));
+    return drawMatching(type, roles.areNamed() ? namesRole : any -> true).isPresent();
+  }
+
   private boolean namesMainRole(Fault fault) {
     return fault.role().equals(Optional.of(roles.mainRole().name()));
   }

@@ -200,6 +200,10 @@ final class RoundBuilder {
    */
   List<RoundStep> finish() {
     awaitRecovery();
+    return collected();
+  }
+
+  List<RoundStep> collected() {
     return List.copyOf(steps);
   }
 

@@ -4,6 +4,7 @@ import static minos.fault.schedule.DenseFaults.hasDenseUse;
 
 import java.util.List;
 import java.util.Set;
+import minos.cluster.ErrorPath;
 import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
 import minos.fault.DenseUse;
@@ -65,12 +66,35 @@ record RoundConditions(DenseTargets targets, PastRounds past, long elapsedNanos)
     return lacks(DenseUse.DAMAGE);
   }
 
-  boolean lacksSyscallFaults() {
-    return lacks(DenseUse.AT_CALL);
+  boolean lacksSweptFault() {
+    return untestedTypes().stream()
+        .anyMatch(hasDenseUse(DenseUse.AT_CALL).and(it -> it != BuiltInFaultType.STALL_AT_CALL));
+  }
+
+  boolean lacksStall() {
+    return untestedTypes().contains(BuiltInFaultType.STALL_AT_CALL);
+  }
+
+  boolean lacksOnlyStall() {
+    return lacksOnlySyscallFaults() && !lacksSweptFault();
+  }
+
+  /** A single server needs no elections, so each of its runs has time for every answer. */
+  boolean lacksAnswerOfSingleServer() {
+    return isSingleServer() && past.roundCount(RoundKind.SWEEP) < ErrorPath.Answer.values().length;
+  }
+
+  boolean lacksRestartInThePast() {
+    return past.roundCount(RoundKind.RESTART_IN_THE_PAST) == 0 && hasBallast();
+  }
+
+  boolean lacksPastOfSingleServer() {
+    return isSingleServer() && past.roundCount(RoundKind.RESTART_IN_THE_PAST) == 0;
   }
 
   boolean lacksOnlySyscallFaults() {
-    return lacksSyscallFaults() && untestedTypes().stream().allMatch(hasDenseUse(DenseUse.AT_CALL));
+    return lacks(DenseUse.AT_CALL)
+        && untestedTypes().stream().allMatch(hasDenseUse(DenseUse.AT_CALL));
   }
 
   private boolean lacks(DenseUse use) {

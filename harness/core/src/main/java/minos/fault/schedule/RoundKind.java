@@ -11,7 +11,6 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import minos.fault.BuiltInFaultType;
 import minos.fault.FaultType;
 import minos.generate.Seed;
 
@@ -33,10 +32,8 @@ enum RoundKind {
   FORMER_LEADER(FormerLeaderRound::new, FormerLeaderRound::isPossible, FormerLeaderRound::draw),
   CATCH_UP(CatchUpRound::new, CatchUpRound::isPossible, CatchUpRound::draw),
   OUTAGE(OutageRound::new, OutageRound::isPossible, OutageRound::draw),
-  SYSTEM_CALLS(
-      MaintenanceRound::new,
-      MaintenanceRound::hasSyscallFaults,
-      MaintenanceRound::drawSyscallFaults),
+  SWEEP(SweepRound::new, SweepRound::isPossible, SweepRound::draw),
+  STALL(MaintenanceRound::new, MaintenanceRound::canStall, MaintenanceRound::drawStall),
   INTERRUPTED_ACTION(
       MaintenanceRound::new,
       MaintenanceRound::canInterruptCustomFault,
@@ -45,14 +42,8 @@ enum RoundKind {
       AimedRound::new,
       it -> it.canStrikeHolder(FaultType::losesPowerImmediately),
       AimedRound::takeAwayCopies),
-  SKIPPED_SYNC(
-      AimedRound::new,
-      it -> it.canStrikeHolder(BuiltInFaultType.POWER_LOSS_AT_CALL::equals),
-      AimedRound::losePowerAfterSkippedSync),
-  FAILED_WRITE(
-      AimedRound::new,
-      it -> it.canStrikeHolder(BuiltInFaultType.ERROR_AT_CALL::equals),
-      AimedRound::failWrite),
+  RESTART_IN_THE_PAST(
+      AimedRound::new, AimedRound::canRestartInThePast, AimedRound::restartInThePast),
   DAMAGE_HOLDER(AimedRound::new, AimedRound::canDamageHolder, AimedRound::damageHolder),
   LOCAL_READER(AimedRound::new, AimedRound::canPartition, AimedRound::cutOffLocalReader),
   LATE_APPENDS(TwoLeadersRound::new, it -> it.canUse(DELAY), TwoLeadersRound::lateAppends),
@@ -80,8 +71,12 @@ enum RoundKind {
           new Row(SOLO, RoundConditions::hasUrgentSoloFault, FIRST, FIRST),
           new Row(DAMAGE_HOLDER, RoundConditions::hasOverdueDamage, FIRST, FIRST),
           new Row(RANDOM_MOVES, RoundConditions::hasOverdueFault, FIRST, FIRST),
-          new Row(SYSTEM_CALLS, RoundConditions::lacksOnlySyscallFaults, FIRST, FIRST),
-          new Row(SYSTEM_CALLS, RoundConditions::lacksSyscallFaults, 20, FIRST),
+          new Row(SWEEP, RoundConditions::lacksAnswerOfSingleServer, FIRST, FIRST),
+          new Row(RESTART_IN_THE_PAST, RoundConditions::lacksPastOfSingleServer, FIRST, FIRST),
+          new Row(STALL, RoundConditions::lacksOnlyStall, FIRST, FIRST),
+          new Row(SWEEP, RoundConditions::lacksOnlySyscallFaults, FIRST, FIRST),
+          new Row(SWEEP, RoundConditions::lacksSweptFault, 20, FIRST),
+          new Row(STALL, RoundConditions::lacksStall, 10, 6),
           new Row(SOLO, RoundConditions::lacksSoloFault, 20, 6),
           new Row(DAMAGE_HOLDER, RoundConditions::lacksDamage, 10, 12),
           new Row(SOLO, always -> true, 2, 1),
@@ -95,15 +90,15 @@ enum RoundKind {
           new Row(RIVAL_CANDIDATES, always -> true, 15, 0),
           new Row(EVEN_SPLIT, it -> it.past().roundCount(EVEN_SPLIT) == 0, 20, 6),
           // What bugs in real servers need.
-          new Row(SKIPPED_SYNC, RoundConditions::hasBallast, 40, 6),
-          new Row(FAILED_WRITE, always -> true, 15, 6),
+          new Row(SWEEP, always -> true, 20, 8),
+          new Row(SWEEP, RoundConditions::hasBallast, 60, 11),
+          new Row(SWEEP, RoundConditions::isSingleServer, 400, 200),
+          new Row(STALL, always -> true, 3, 1),
+          new Row(RESTART_IN_THE_PAST, RoundConditions::lacksRestartInThePast, 10, 3),
           new Row(FORMER_LEADER, always -> true, 25, 0),
           new Row(SUCCESSION, always -> true, 15, 20),
           new Row(CATCH_UP, RoundConditions::hasTestedRequiredFaults, 0, 30),
           new Row(OUTAGE, RoundConditions::hasTestedRequiredFaults, 6, 30),
-          new Row(SYSTEM_CALLS, always -> true, 5, 2),
-          new Row(SYSTEM_CALLS, RoundConditions::hasBallast, 20, 5),
-          new Row(SYSTEM_CALLS, RoundConditions::isSingleServer, 100, 50),
           new Row(INTERRUPTED_ACTION, RoundConditions::hasBallast, 40, 12));
 
   /** Whether the store and the selected faults allow such a round. */

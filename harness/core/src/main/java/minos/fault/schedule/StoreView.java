@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import minos.cluster.FaultBounds;
 import minos.cluster.NodeRole;
 import minos.cluster.Roles;
+import minos.cluster.SeenErrorPath;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
@@ -60,15 +61,17 @@ public record StoreView(
    * @param situations how often each rare cluster state was reached, including earlier nightly runs
    * @param typesTestedInSuite the types that finished runs have tested; empty if the user chose the
    *     faults
+   * @param errorPaths those of each node
    */
   public record TestCoverage(
       List<NamedFaults> untestedKinds,
       OpeningCoverage openingCoverage,
       Map<Situation, Integer> situations,
-      Set<FaultType> typesTestedInSuite) {
+      Set<FaultType> typesTestedInSuite,
+      Map<String, List<SeenErrorPath>> errorPaths) {
 
     static final TestCoverage EMPTY =
-        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of());
+        new TestCoverage(List.of(), OpeningCoverage.NONE, Map.of(), Set.of(), Map.of());
   }
 
   /**

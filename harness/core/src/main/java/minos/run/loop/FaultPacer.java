@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import minos.cluster.Cluster;
 import minos.cluster.FaultBounds;
+import minos.cluster.Node;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
+import minos.cluster.SystemCalls;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -54,6 +56,7 @@ final class FaultPacer {
   private final FaultObserver observer;
   private final LeaderRecorder leaders;
   private final long failoverNanos;
+  private final List<Node> nodes;
   private final Roles roles;
   private final FaultBounds bounds;
   private final List<NamedFaults> untestedKinds;
@@ -93,6 +96,7 @@ final class FaultPacer {
     this.failoverNanos = cluster.takeover().toNanos();
 
     this.skippedOpening = plan.faults().drawSkippedOpening();
+    this.nodes = cluster.nodes();
     this.roles = cluster.roles();
     this.bounds = cluster.faultBounds();
     this.schedule = plan.faults().schedule();
@@ -171,7 +175,11 @@ final class FaultPacer {
         active,
         failoverNanos,
         new StoreView.TestCoverage(
-            List.copyOf(untestedKinds), opening, memory.situations(), testedByOtherRuns),
+            List.copyOf(untestedKinds),
+            opening,
+            memory.situations(),
+            testedByOtherRuns,
+            SystemCalls.errorPathsOf(nodes)),
         bounds);
   }
 

@@ -10,7 +10,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.cluster.Cluster;
+import minos.cluster.ErrorPath;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.SystemCalls;
+import minos.fault.Fault;
 import minos.fault.FaultRecord;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.fault.inject.Nemesis;
@@ -378,11 +381,28 @@ public final class Runner {
         /* innerFindings= */ List.of());
   }
 
+  /** Empty for a run whose faults could take none of them. */
+  private ErrorPathTable errorPaths() {
+    List<ErrorPath> tried =
+        faults().stream()
+            .filter(fault -> fault.effective() && fault.observed())
+            .flatMap(fault -> fault.errorPaths().stream())
+            .toList();
+    boolean hasCallFaults =
+        plan.faults().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
+    return hasCallFaults
+        ? ErrorPathTable.of(
+            SystemCalls.errorPathsOf(cluster.nodes()).values().stream().flatMap(List::stream),
+            tried)
+        : ErrorPathTable.EMPTY;
+  }
+
   private BackgroundResults backgroundResults() {
     return new BackgroundResults(
         ballast.map(BallastLoad::summary).orElse(BackgroundResults.Ballast.NONE),
         recorder.observer().events().maintenanceCounts(),
         SystemCalls.Kinds.sharedBy(cluster.nodes()),
+        errorPaths(),
         dispatcher.situations(),
         replicas.result(),
         Stream.concat(ballast.stream().flatMap(BallastLoad::verdicts), replicas.verdict().stream())

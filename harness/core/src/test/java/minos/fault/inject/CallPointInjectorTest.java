@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import minos.cluster.CallPoint;
+import minos.cluster.ErrorPathCounts;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.SeenErrorPath;
 import minos.cluster.SystemCalls;
 import minos.cluster.capability.HasSystemCalls;
 import minos.fault.NodeChange;
@@ -57,6 +59,14 @@ class CallPointInjectorTest {
     public Kinds kindCounts() {
       return Kinds.NONE;
     }
+
+    @Override
+    public List<SeenErrorPath> errorPaths() {
+      return List.of();
+    }
+
+    @Override
+    public void beginLoad(ErrorPathCounts counts) {}
 
     @Override
     public void injectAtCall() {}

@@ -30,15 +30,6 @@ class AimedRoundTest {
         faults, nodes, (targets, steps) -> round.apply(new AimedRound(targets, steps)));
   }
 
-  @Test
-  void cuts_the_leader_off_before_the_node_with_the_failed_write_restarts() {
-    assertEquals(
-        Set.of(
-            "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
-                + " stop-partition"),
-        samples("partition,error-at-call", 3, AimedRound::failWrite));
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"disk-flip-log", "disk-truncate-snapshot", "wipe-restart"})
   void damages_a_holder_while_the_leader_and_a_follower_that_lags_are_cut_off(String damage) {
@@ -81,9 +72,9 @@ class AimedRoundTest {
   }
 
   @Test
-  void needs_no_partition_for_a_single_server() {
+  void restarts_the_nodes_while_their_clocks_are_behind() {
     assertEquals(
-        Set.of("power-loss-at-call leader, restart"),
-        samples("power-loss-at-call", 1, AimedRound::losePowerAfterSkippedSync));
+        Set.of("clock-jump leader, kill leader, start, reset-clock"),
+        samples("clock-jump,kill", 1, AimedRound::restartInThePast));
   }
 }

@@ -85,7 +85,8 @@ class DenseScheduleTest {
                           new OpeningCoverage(
                               steps.stream().anyMatch(Next.Begin.class::isInstance), 0),
                           Map.of(),
-                          Set.of()),
+                          Set.of(),
+                          Map.of()),
                       FaultBounds.NONE))
               .next(now);
       steps.add(next);

@@ -55,7 +55,7 @@ class RoundKindTest {
     PastRounds past = choose(SLOW, tested, 1, /* untested= */ kinds("crash-at-call"));
 
     assertEquals(1, past.triesByType().get(BuiltInFaultType.CRASH_AT_CALL));
-    assertEquals(1, past.roundCount(RoundKind.SYSTEM_CALLS));
+    assertEquals(1, past.roundCount(RoundKind.SWEEP));
   }
 
   @Test
@@ -75,7 +75,9 @@ class RoundKindTest {
   private static int roundsWithStop(Set<FaultType> testedInSuite, PastRounds past) {
     OpeningCoverage opening = OpeningCoverage.NONE.withPowerLossOfAllNodes();
     StoreView view =
-        view(SLOW, new StoreView.TestCoverage(List.of(), opening, Map.of(), testedInSuite));
+        view(
+            SLOW,
+            new StoreView.TestCoverage(List.of(), opening, Map.of(), testedInSuite, Map.of()));
     List<Fault> selected =
         kinds("kill,power-loss,stop").stream().flatMap(kind -> kind.faults().stream()).toList();
     int count = 0;
@@ -112,7 +114,7 @@ class RoundKindTest {
   private static PastRounds choose(
       Duration failover, OpeningCoverage opening, int rounds, List<NamedFaults> untested) {
     StoreView view =
-        view(failover, new StoreView.TestCoverage(untested, opening, Map.of(), Set.of()));
+        view(failover, new StoreView.TestCoverage(untested, opening, Map.of(), Set.of(), Map.of()));
     List<Fault> selected =
         Stream.concat(kinds("partition-reject,power-loss").stream(), untested.stream())
             .flatMap(kind -> kind.faults().stream())

@@ -61,7 +61,7 @@ final class RoundSamples {
     return round.draw(targets, new RoundBuilder(types, targets, 0, seed));
   }
 
-  private static String describeSteps(List<RoundStep> steps, StoreView view) {
+  static String describeSteps(List<RoundStep> steps, StoreView view) {
     StringJoiner actions = new StringJoiner(", ");
     for (RoundStep step : steps) {
       if (step instanceof RoundStep.Inject inject) {

@@ -62,7 +62,8 @@ class ScriptScheduleTest {
     ScriptSchedule first = (ScriptSchedule) SCHEDULE;
     List<NamedFaults> untested =
         isUntested ? List.of(new NamedFaults("kill", BuiltInFaultType.KILL.faults())) : List.of();
-    var coverage = new StoreView.TestCoverage(untested, OpeningCoverage.NONE, Map.of(), Set.of());
+    var coverage =
+        new StoreView.TestCoverage(untested, OpeningCoverage.NONE, Map.of(), Set.of(), Map.of());
     var view =
         new StoreView(
             Roles.singleRole(List.of()),

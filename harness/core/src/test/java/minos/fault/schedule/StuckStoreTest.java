@@ -119,7 +119,11 @@ class StuckStoreTest {
             List.of(unhealed),
             SECOND,
             new StoreView.TestCoverage(
-                KINDS, OpeningCoverage.NONE.withPowerLossOfAllNodes(), Map.of(), Set.of()),
+                KINDS,
+                OpeningCoverage.NONE.withPowerLossOfAllNodes(),
+                Map.of(),
+                Set.of(),
+                Map.of()),
             FaultBounds.NONE);
     return new RoundSchedule(
         dense.rounds(),

@@ -74,9 +74,9 @@ class DepthGapsTest {
 
   @Test
   void include_data_that_a_power_loss_has_spared() {
-    run.spared.add(SystemCalls.Spared.FAILED_SYNC);
+    run.spared.add(SystemCalls.Spared.FOLDER_RENAME);
 
-    assertGaps("the loss of the data of a failed fsync");
+    assertGaps("the loss of some renames of folders, or between folders");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import minos.check.Counts;
 import minos.check.Verdict;
 import minos.cluster.Deployment;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.ServerExit;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
@@ -159,6 +160,7 @@ final class MadeUpRun {
             ballast,
             maintenance,
             new SystemCalls.Kinds(0, 0, spared),
+            ErrorPathTable.EMPTY,
             situations,
             replicas,
             verdicts);

@@ -3,6 +3,7 @@ package minos.store.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.UnreadableAnswerException;
@@ -20,7 +21,8 @@ import minos.time.Time;
 /**
  * A client that maps each operation to a request from the store description.
  *
- * <p>It retries only requests that carry a deduplication id. The retry goes to the next server.
+ * <p>It retries only requests that carry a deduplication id. Each retry goes to the next server,
+ * until one answers.
  */
 public final class DescribedStoreClient implements Client {
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
@@ -31,8 +33,13 @@ public final class DescribedStoreClient implements Client {
    */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
 
-  /** More attempts could exceed the run's operation timeout. */
-  private static final int ATTEMPTS_MAX = 2;
+  /**
+   * Long enough for a restart. The run may have given the operation up by then, but even one whose
+   * outcome is unknown must not take effect twice.
+   */
+  private static final Duration RETRY_LIMIT = Duration.ofSeconds(30);
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   /** How much of a request or an answer the history keeps. */
   private static final int RECORDED_LENGTH_MAX = 500;
@@ -67,15 +74,25 @@ public final class DescribedStoreClient implements Client {
   public void invoke(Op invocation, Consumer<Completion> done) {
     // The invocation may name a node to switch to.
     serverIndex = Client.position(invocation, nodeNames, serverIndex);
-    ExchangeLog log = new ExchangeLog(RECORDED_LENGTH_MAX);
+    long deadlineNanos = time.nanos() + RETRY_LIMIT.toNanos();
     send(
         invocation,
-        /* attempt= */ 1,
-        log,
-        completion -> done.accept(log.attachTo(completion, servers)));
+        (completion, log) -> {
+          if (completion.type() == Op.Type.INFO && mayRetry(invocation, completion)) {
+            retry(invocation, log, deadlineNanos, done);
+          } else {
+            done.accept(log.attachTo(completion, servers));
+          }
+        });
   }
 
-  private void send(Op op, int attempt, ExchangeLog log, Consumer<Completion> done) {
+  private boolean mayRetry(Op op, Completion completion) {
+    return store.clients().requestFor(op).request().isRetryable()
+        && !completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD);
+  }
+
+  private void send(Op op, BiConsumer<Completion, ExchangeLog> done) {
+    ExchangeLog log = new ExchangeLog(RECORDED_LENGTH_MAX);
     ServerLocation server = servers.get(serverIndex);
     RequestDescription call = store.clients().requestFor(op);
 
@@ -88,26 +105,26 @@ public final class DescribedStoreClient implements Client {
     // Send and parse off the event loop; large answers are slow to parse.
     time.offload(
         () -> new OperationExchange(store.clients(), sender, server, timeout, log).perform(op),
-        result -> completeOrRetry(op, attempt, log, result.orThrow(RuntimeException.class), done));
+        result -> done.accept(result.orThrow(RuntimeException.class), log));
   }
 
-  /**
-   * Completes an operation, or retries it if its outcome is unknown and the store deduplicates. A
-   * failed retry leaves the outcome unknown, since the first attempt may still take effect.
-   */
-  private void completeOrRetry(
-      Op op, int attempt, ExchangeLog log, Completion completion, Consumer<Completion> done) {
-    boolean isUnsuccessfulRetry = attempt > 1 && completion.type() != Op.Type.OK;
-    boolean isInDoubt = isUnsuccessfulRetry || completion.type() == Op.Type.INFO;
-    boolean isUnreadable = completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD);
-    if (!isInDoubt || !store.clients().requestFor(op).request().isRetryable()) {
-      done.accept(completion);
-    } else if (attempt < ATTEMPTS_MAX && !isUnreadable) {
-      serverIndex = (serverIndex + 1) % servers.size();
-      send(op, attempt + 1, log, done);
-    } else {
-      done.accept(new Completion(Op.Type.INFO, completion.value(), completion.extra()));
-    }
+  /** A failed retry leaves the outcome unknown, since the first attempt may still take effect. */
+  private void retry(Op op, ExchangeLog first, long deadlineNanos, Consumer<Completion> done) {
+    serverIndex = (serverIndex + 1) % servers.size();
+    send(
+        op,
+        (completion, log) -> {
+          boolean isOk = completion.type() == Op.Type.OK;
+          if (!isOk && log.lastAnswer().isEmpty() && time.nanos() < deadlineNanos) {
+            Time.Timer unused =
+                time.after(RETRY_PAUSE.toNanos(), () -> retry(op, first, deadlineNanos, done));
+            return;
+          }
+          log.prepend(first);
+          Op.Type type = isOk ? Op.Type.OK : Op.Type.INFO;
+          done.accept(
+              log.attachTo(new Completion(type, completion.value(), completion.extra()), servers));
+        });
   }
 
   /** The values of the placeholders in a request. */

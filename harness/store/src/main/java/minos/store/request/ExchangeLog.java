@@ -92,6 +92,11 @@ public final class ExchangeLog {
     return text.substring(0, end) + "... (" + text.length() + " characters)";
   }
 
+  /** Puts the entries of an earlier attempt of the same operation first. */
+  public void prepend(ExchangeLog earlier) {
+    entries.addAll(0, earlier.entries);
+  }
+
   /** The first entry is the request. */
   public List<String> entries() {
     return List.copyOf(entries);

@@ -66,6 +66,14 @@ class DescribedStoreClientTest {
   }
 
   @Test
+  void repeats_a_request_with_an_id_until_a_server_answers() throws Exception {
+    responses.addAll(List.of(LOST, LOST, LOST, 200));
+
+    assertEquals(Op.Type.OK, write(WITH_ID, Map.of()).type());
+    assertEquals(List.of("/n1?id=7 7", "/n2?id=7 7", "/n1?id=7 7", "/n2?id=7 7"), requests);
+  }
+
+  @Test
   void does_not_know_the_outcome_if_only_the_repeated_request_was_refused() throws Exception {
     responses.addAll(List.of(LOST, 409));
 

@@ -1,15 +1,17 @@
 package minos.host.syscall;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import minos.cluster.CallPoint;
+import minos.cluster.ErrorPathCounts;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.cluster.SeenErrorPath;
 import minos.cluster.SystemCalls;
 import minos.time.Polling;
 import minos.time.RealTime;
@@ -20,6 +22,9 @@ import minos.time.RealTime;
  */
 public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+
+  /** How long a fault waits for the best call, before it takes any that it can. */
+  private static final Duration CHOOSING_TIME = CALL_TIMEOUT.dividedBy(2);
 
   /**
    * How long an armed fault waits for its system call. "Armed" means that later faults proceed
@@ -70,16 +75,25 @@ public final class CallFaultInjector implements SystemCalls {
     // The timeout begins only once the server has started, unless the trap triggers earlier.
     Object unused = CompletableFuture.anyOf(serverStart, trap.triggered).join();
     Duration timeout = target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT;
+    awaitTrigger(trap, CHOOSING_TIME, isCancelled);
+    if (!trap.triggered.isDone()) {
+      trap.stopChoosing();
+      awaitTrigger(trap, timeout.minus(CHOOSING_TIME), isCancelled);
+    }
+    supervisor.removeUnlessTriggered(trap);
+    trap.countMisses();
+    seenKinds = List.copyOf(trap.seenKinds);
+    holdingTrap = trap.triggered.isDone() ? Optional.of(trap) : Optional.empty();
+    return holdingTrap.map(triggeredTrap -> triggeredTrap.triggered.join());
+  }
+
+  private static void awaitTrigger(CallTrap trap, Duration timeout, BooleanSupplier isCancelled) {
     long deadlineNanos = RealTime.systemNanos() + timeout.toNanos();
     while (!trap.triggered.isDone()
         && !isCancelled.getAsBoolean()
         && RealTime.systemNanos() < deadlineNanos) {
       waitFor(trap.triggered, CANCEL_POLL_INTERVAL);
     }
-    supervisor.removeUnlessTriggered(trap);
-    seenKinds = List.copyOf(trap.seenKinds);
-    holdingTrap = trap.triggered.isDone() ? Optional.of(trap) : Optional.empty();
-    return holdingTrap.map(triggeredTrap -> triggeredTrap.triggered.join());
   }
 
   @Override
@@ -90,13 +104,17 @@ public final class CallFaultInjector implements SystemCalls {
       case GO_ON -> // a stall: the call proceeds after a delay
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
-      case FAIL -> {
+      case FAIL, SHORT_WRITE, FAILED_SYNC -> {
         keepCallBlocked(trap, point);
-        supervisor.removeTrap(trap, CallTrap::fail);
+        failCall(trap, point.action());
+        waitFor(serverStart, CALL_TIMEOUT);
       }
-      case KILL, POWER_LOSS -> {
+      case KILL, POWER_LOSS, TORN_WRITE -> {
         try {
           keepCallBlocked(trap, point);
+          if (point.action() == CallPoint.Action.TORN_WRITE) {
+            tearWrite(trap);
+          }
           crashServer(point);
         } finally {
           // The server is dead, so its blocked calls need no answer.
@@ -104,6 +122,35 @@ public final class CallFaultInjector implements SystemCalls {
         }
         waitFor(serverStart, CALL_TIMEOUT);
       }
+    }
+  }
+
+  private void failCall(CallTrap trap, CallPoint.Action action) throws FaultNotInjected {
+    synchronized (supervisor) {
+      try {
+        if (trap.heldCall().isPresent()) {
+          trap.heldCall().get().fail(action);
+        }
+        supervisor.removeTrap(trap, /* answer= */ any -> {});
+      } catch (IOException e) {
+        supervisor.removeTrap(trap, CallTrap::release);
+        throw new FaultNotInjected(node.name() + ": cannot fail its call: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private void tearWrite(CallTrap trap) throws FaultNotInjected {
+    try {
+      Optional<Supervisor.TornWrite> torn;
+      synchronized (supervisor) {
+        torn = trap.heldCall().isPresent() ? trap.heldCall().get().tear() : Optional.empty();
+      }
+      node.kill();
+      if (torn.isPresent()) {
+        supervisor.writeBack(torn.get());
+      }
+    } catch (IOException e) {
+      throw new FaultNotInjected(node.name() + ": cannot tear its write: " + e.getMessage(), e);
     }
   }
 
@@ -128,7 +175,7 @@ public final class CallFaultInjector implements SystemCalls {
   }
 
   private void crashServer(CallPoint point) throws FaultNotInjected {
-    if (point.action() == CallPoint.Action.POWER_LOSS) {
+    if (point.action().losesPower()) {
       powerLoss.inject();
     } else {
       node.kill();
@@ -159,7 +206,12 @@ public final class CallFaultInjector implements SystemCalls {
   }
 
   @Override
-  public void countHitsIn(Map<String, Integer> sharedHits) {
-    supervisor.statistics.shareHitCounts(sharedHits);
+  public List<SeenErrorPath> errorPaths() {
+    return supervisor.points.errorPaths();
+  }
+
+  @Override
+  public void beginLoad(ErrorPathCounts counts) {
+    supervisor.beginLoad(counts);
   }
 }

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import minos.text.BundledText;
 import minos.time.Polling;
 
@@ -41,6 +43,9 @@ final class CallListener implements AutoCloseable {
   private static final int POLL_MILLIS = 200;
   private static final int EINTR = 4;
   private static final int NO_DESCRIPTOR = -1;
+  private static final int IOV_MAX = 1024;
+  private static final long PIDFD_OPEN = 434;
+  private static final long PIDFD_GETFD = 438;
 
   // The ioctl requests and flags of linux/seccomp.h.
   private static final long NOTIF_RECV = 0xC0502100L;
@@ -109,6 +114,40 @@ final class CallListener implements AutoCloseable {
       return numbers;
     }
 
+    /** The addresses and lengths of the buffers that the call writes, in pairs. */
+    long[] writtenBuffers() throws IOException {
+      if (syscall == SystemCall.WRITE || syscall == SystemCall.PWRITE) {
+        return new long[] {argument(1), argument(2)};
+      }
+      return syscall.writesFromMemory()
+          ? readLongs(/* argIndex= */ 1, 2 * Math.clamp(argument(2), 0, IOV_MAX))
+          : new long[0];
+    }
+
+    long processId() throws IOException {
+      String status = Files.readString(procFile("status"), StandardCharsets.ISO_8859_1);
+      // The line "Tgid: 1234" has the pid of the calling thread's process.
+      return Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
+    }
+
+    /**
+     * Applies an action to a duplicate of the call's descriptor, which shares its offset and its
+     * connection. Empty if the caller is gone, or if a sandbox forbids {@code pidfd_getfd}.
+     */
+    <T> Optional<T> withOwnDescriptor(IntFunction<T> action) {
+      int duplicate = NO_DESCRIPTOR;
+      try {
+        int pidfd = (int) Libc.syscall(PIDFD_OPEN, processId(), 0, 0);
+        duplicate = (int) Libc.syscall(PIDFD_GETFD, pidfd, descriptor(), 0);
+        int ignored = Libc.close(pidfd);
+        return duplicate < 0 ? Optional.empty() : Optional.of(action.apply(duplicate));
+      } catch (IOException e) {
+        return Optional.empty();
+      } finally {
+        int ignored = Libc.close(duplicate);
+      }
+    }
+
     /** A file in the thread's folder below {@code /proc}. */
     Path procFile(String name) {
       return Path.of("/proc/" + threadId + "/" + name);
@@ -168,6 +207,11 @@ final class CallListener implements AutoCloseable {
     /** Completes the call without executing it; {@code error} is an errno, or 0 for success. */
     void completeWith(int error) {
       answer(id, /* result= */ 0, -error, /* flags= */ 0);
+    }
+
+    /** Completes a write that Minos has made in the caller's place. */
+    void returnCount(int bytes) {
+      answer(id, bytes, /* error= */ 0, /* flags= */ 0);
     }
 
     /**

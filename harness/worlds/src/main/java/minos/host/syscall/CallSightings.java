@@ -30,7 +30,6 @@ import minos.sighting.MarkedFiles;
  */
 final class CallSightings {
   private static final int PIECE_BYTES = 1 << 16;
-  private static final int BUFFERS_MAX = 1024;
 
   /** The server waits while Minos reads, so larger files and writes are not followed. */
   private static final long READ_BYTES_MAX = 256L << 20;
@@ -113,14 +112,7 @@ final class CallSightings {
   }
 
   private void write(CallListener.Call call, String name) throws IOException {
-    long[] addressesAndLengths = {};
-    if (call.syscall == SystemCall.WRITE || call.syscall == SystemCall.PWRITE) {
-      addressesAndLengths = new long[] {call.argument(1), call.argument(2)};
-    } else if (Set.of(SystemCall.WRITEV, SystemCall.PWRITEV, SystemCall.PWRITEV2)
-        .contains(call.syscall)) {
-      addressesAndLengths =
-          call.readLongs(/* argIndex= */ 1, 2 * Math.clamp(call.argument(2), 0, BUFFERS_MAX));
-    }
+    long[] addressesAndLengths = call.writtenBuffers();
     for (int at = 0; at < addressesAndLengths.length; at += 2) {
       long length = requireReadable(addressesAndLengths[at + 1]);
       for (long done = 0; done < length; done += PIECE_BYTES) {

@@ -1,5 +1,6 @@
 package minos.host.syscall;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath;
 import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
@@ -17,23 +20,19 @@ import minos.time.RealTime;
  * {@link Supervisor}.
  *
  * <p>A call's <em>kind</em> is its name, file pattern and preceding call: {@code fsync *.wal after
- * write}. The target is a call of a fixed kind, the n-th call, or a random call. A fault either
- * waits a few seconds for it, or is <em>armed</em>: its trap stays set while later faults proceed.
- * A <em>hit</em> is a call that triggered a trap.
+ * write}. The target is a call of a fixed kind, the n-th call, or left open. A fault either waits a
+ * few seconds for it, or is <em>armed</em>: its trap stays set while later faults proceed. A
+ * <em>hit</em> is a call that triggered a trap.
  */
 final class CallTrap {
-  /**
-   * The calls that can fail with ENOSPC. Syncs are left to {@code disk-fail}, since a failed sync
-   * may also lose data.
-   */
-  private static final Pattern NEEDS_SPACE =
-      Pattern.compile("(write|allocate|create|rename|link) ");
-
   /**
    * Matches a UUID in a file pattern of version 0.4.0, such as {@code *-a*-*f-*-*}. That version
    * replaced only the UUID's numbers with {@code *}, not the whole UUID.
    */
   private static final Pattern PARTLY_MASKED_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
+
+  /** From this many calls on, a fault can afford to let some of a kind pass. */
+  private static final int FREQUENT_CALLS = 20;
 
   private static final long IDLE_NANOS = 1_000_000_000;
 
@@ -48,6 +47,8 @@ final class CallTrap {
 
   private final CallPoint target;
   private final SyscallStatistics statistics;
+  private final SeenPoints points;
+  private final DuePoints duePoints;
   private final RealTime sinceTrapSet = new RealTime();
   private final SplittableRandom random;
   private final Map<String, Integer> callsByKind = new HashMap<>();
@@ -62,13 +63,40 @@ final class CallTrap {
   private boolean wasIdle;
 
   private int trappedThread;
-  private Runnable resumeCall = () -> {};
-  private Runnable failCall = () -> {};
+  private Optional<Call> heldCall = Optional.empty();
 
-  CallTrap(CallPoint target, SyscallStatistics statistics) {
+  /** Whether the fault still waits for the best call; afterwards, any possible one will do. */
+  private volatile boolean isChoosy = true;
+
+  /** An intercepted call, whose thread is blocked. */
+  interface Call {
+    void proceed();
+
+    /** Whether this very call can get the answer, if calls of its kind can. */
+    default boolean allows(CallPoint.Action action) {
+      return true;
+    }
+
+    /** Whether the answer would leave nothing behind that a later call does not make up for. */
+    default boolean isHarmless(CallPoint.Action action) {
+      return false;
+    }
+
+    /** Answers the call with an error. */
+    default void fail(CallPoint.Action action) throws IOException {}
+
+    /** The part of the call that a torn write keeps. */
+    default Optional<Supervisor.TornWrite> tear() throws IOException {
+      return Optional.empty();
+    }
+  }
+
+  CallTrap(CallPoint target, SyscallStatistics statistics, SeenPoints points) {
     this.target = target;
     this.statistics = statistics;
+    this.points = points;
     this.random = new SplittableRandom(target.kind().hashCode());
+    this.duePoints = new DuePoints(target, points, statistics);
     this.skipsFirstFile =
         target.timing() == CallPoint.Timing.ARMED
             && statistics.hasManyFiles()
@@ -79,20 +107,21 @@ final class CallTrap {
    * Handles an intercepted call, and returns whether it is now held (blocked).
    *
    * @param kind empty if the call touches no data file, such as a reply to a client
-   * @param proceed lets the call run
-   * @param fail fails the call instead
    */
-  boolean tryHold(
-      int callerThread, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
+  boolean tryHold(int callerThread, Optional<String> kind, String file, Call call) {
     kind.ifPresent(this::recordCall);
-    if (!triggered.isDone() && kind.isPresent() && shouldTrigger(kind.get())) {
+    if (!triggered.isDone()
+        && kind.isPresent()
+        && isTarget(kind.get())
+        && suits(kind.get(), call)) {
       trappedThread = callerThread;
       CallPoint point = target.withKind(kind.get());
       // Random targets avoid the kinds with many hits. Faults at the n-th call often strike a
       // follower that is catching up, so counting their hits would steer random targets away
       // from the calls of a catch-up.
       if (!targetsNthCall()) {
-        statistics.recordHit(point);
+        statistics.recordHit(point.kind());
+        ErrorPath.of(point).ifPresent(path -> points.counts().addHits(path, 1));
       }
       triggered.complete(new SystemCalls.Hit(point, file));
       if (target.isAfterCall()) {
@@ -102,8 +131,7 @@ final class CallTrap {
     if (callerThread != trappedThread) {
       return false;
     }
-    resumeCall = proceed;
-    failCall = fail;
+    heldCall = Optional.of(call);
     held.complete(true);
     return true;
   }
@@ -115,7 +143,15 @@ final class CallTrap {
     lastCallNanos = sinceTrapSet.nanos();
   }
 
-  private boolean shouldTrigger(String kind) {
+  private boolean suits(String kind, Call call) {
+    boolean awaitsWorseCall =
+        isChoosy
+            && statistics.callCount(kind) >= FREQUENT_CALLS
+            && call.isHarmless(target.action());
+    return !awaitsWorseCall && call.allows(target.action());
+  }
+
+  private boolean isTarget(String kind) {
     if (target.kind().equals(CallPoint.NEXT_WRITE)) {
       return kind.startsWith("write ");
     }
@@ -130,26 +166,45 @@ final class CallTrap {
       return target.kind().equals(kind)
           || PARTLY_MASKED_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
+    if (!points.allows(kind, target.action())) {
+      return false;
+    }
+    if (target.timing() != CallPoint.Timing.ARMED) {
+      return !isChoosy || duePoints.contains(kind);
+    }
     if (wasIdle && isArmedDelay()) {
       return true; // this call probably begins an election or a catch-up, which the delay prolongs
     }
     if (skipsFirstFile && isOnFirstFile(kind)) {
       return false;
     }
-    if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
-      return false;
-    }
-    double probability = pickProbability(kind);
-    return random.nextDouble() < probability;
+    int occurrence = callsByKind.merge(kind, 1, Integer::sum);
+    return random.nextDouble()
+        < statistics.armedPickProbability(kind, this::hitsAt, occurrence, wasIdle);
   }
 
-  private double pickProbability(String kind) {
-    if (target.timing() == CallPoint.Timing.ARMED) {
-      int occurrence = callsByKind.merge(kind, 1, Integer::sum);
-      return statistics.armedPickProbability(kind, target, occurrence, wasIdle);
+  /** How often faults have hit a kind. A hit with the answer of this fault counts twice. */
+  private int hitsAt(String kind) {
+    return Stream.concat(Stream.of(ErrorPath.Answer.values()), ErrorPath.Answer.of(target).stream())
+        .mapToInt(answer -> points.counts().hits(new ErrorPath(kind, answer)))
+        .sum();
+  }
+
+  /** Makes any possible call the target from now on. */
+  void stopChoosing() {
+    isChoosy = false;
+  }
+
+  /** Call this once, when the trap has triggered or is removed. */
+  void countMisses() {
+    boolean awaitedDuePoints =
+        target.kind().startsWith(CallPoint.ANY_KIND_PREFIX)
+            && target.timing() != CallPoint.Timing.ARMED;
+    Optional<String> hitPoint =
+        triggered.isDone() ? Optional.of(triggered.join().point().kind()) : Optional.empty();
+    if (awaitedDuePoints && !isChoosy) {
+      duePoints.countMisses(hitPoint);
     }
-    double waitedSeconds = sinceTrapSet.nanos() / 1e9;
-    return statistics.waitingPickProbability(kind, target, waitedSeconds);
   }
 
   /**
@@ -158,7 +213,7 @@ final class CallTrap {
    * the hits, and the catch-up that follows only a few.
    */
   private boolean isOnFirstFile(String kind) {
-    String filePattern = SyscallStatistics.patternOf(kind);
+    String filePattern = ErrorPath.filePatternOf(kind);
     if (firstFilePattern.isEmpty()) {
       firstFilePattern = filePattern;
     }
@@ -166,11 +221,11 @@ final class CallTrap {
   }
 
   void release() {
-    resumeCall.run();
+    heldCall.ifPresent(Call::proceed);
   }
 
-  void fail() {
-    failCall.run();
+  Optional<Call> heldCall() {
+    return heldCall;
   }
 
   private boolean targetsNthCall() {

@@ -6,16 +6,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
 /** Redirects a server's intercepted {@code connect} system call to another TCP port. */
 final class ConnectRedirect {
-  private static final long PIDFD_OPEN = 434;
-  private static final long PIDFD_GETFD = 438;
   private static final int AF_INET = 2;
   private static final int AF_INET6 = 10;
   private static final int SOL_SOCKET = 1;
@@ -55,18 +51,17 @@ final class ConnectRedirect {
     if (newPort.isEmpty()) {
       return false;
     }
-    int socket = dupSocket(call);
-    try {
-      if (!isStreamSocket(socket)) {
-        return false;
-      }
-      address.putChar(PORT_OFFSET, (char) newPort.getAsInt());
-      int error = Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError();
-      call.completeWith(error);
-      return true;
-    } finally {
-      int ignored = Libc.close(socket);
-    }
+    address.putChar(PORT_OFFSET, (char) newPort.getAsInt());
+    return call.withOwnDescriptor(
+            socket -> {
+              if (!isStreamSocket(socket)) {
+                return false;
+              }
+              int result = Libc.connect(socket, address.array(), length);
+              call.completeWith(result == 0 ? 0 : Native.getLastError());
+              return true;
+            })
+        .orElseThrow(() -> new IOException("pidfd_getfd is not allowed"));
   }
 
   private static boolean isStreamSocket(int socket) {
@@ -74,20 +69,5 @@ final class ConnectRedirect {
     int[] length = {Integer.BYTES};
     return Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, length) == 0
         && type[0] == SOCK_STREAM;
-  }
-
-  /** Duplicates the caller's socket into this process, and returns the new descriptor. */
-  private static int dupSocket(CallListener.Call call) throws IOException {
-    String status = Files.readString(call.procFile("status"), StandardCharsets.ISO_8859_1);
-    // The line "Tgid: 1234" has the pid of the calling thread's process.
-    long pid = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
-    int pidfd = (int) Libc.syscall(PIDFD_OPEN, pid, 0, 0);
-    long socketInCaller = call.argument(0);
-    int socket = (int) Libc.syscall(PIDFD_GETFD, pidfd, socketInCaller, 0);
-    int ignored = Libc.close(pidfd);
-    if (socket < 0) {
-      throw new IOException("pidfd_getfd is not allowed");
-    }
-    return socket;
   }
 }

@@ -33,7 +33,8 @@ public final class ContainerSupervisor extends Supervisor {
    */
   public ContainerSupervisor(
       Path dataFolder, Predicate<Path> isDiagnosticLog, SyscallStatistics statistics) {
-    super(dataFolder, isDiagnosticLog, statistics);
+    // The pages of a sync that Minos fails stay dirty on the container's own disk.
+    super(dataFolder, isDiagnosticLog, statistics, /* canFailSyncs= */ false);
   }
 
   /**

@@ -77,7 +77,7 @@ final class DecodedCallCache {
       handlersByCall.put(key(call), onRepeat);
     } else if (call.syscall.effect == Effect.FSYNC
         && HighDescriptors.wasAssignedByMinos(call)
-        && !file.toString().endsWith(" (deleted)")) {
+        && !fileCall.isOnDeletedFile()) {
       // Cache syncs only on descriptors whose number Minos chose at the open. The server could
       // reuse any other number for a folder, and Minos must not miss the sync of a folder.
       handlersByCall.put(

@@ -39,7 +39,6 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   private static final int O_WRONLY = 1;
   private static final int AT_FDCWD = -100;
   private static final int PATH_MAX = 4096;
-  private static final int IOV_MAX = 1024;
   private static final int MS_SYNC = 4;
   private static final Path ROOT = Path.of("/");
 
@@ -202,9 +201,8 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
 
   /** The total length of the buffers of {@code writev(fd, buffers, count)}. */
   private static long bufferBytes(CallListener.Call call) throws IOException {
-    int bufferCount = Math.clamp(call.argument(2), 0, IOV_MAX);
-    long[] addressesAndLengths = call.readLongs(/* argIndex= */ 1, 2 * bufferCount);
-    return IntStream.range(0, bufferCount).mapToLong(i -> addressesAndLengths[2 * i + 1]).sum();
+    long[] buffers = call.writtenBuffers();
+    return IntStream.range(0, buffers.length / 2).mapToLong(i -> buffers[2 * i + 1]).sum();
   }
 
   private static long sourceFileSize(CallListener.Call call, int argIndex) throws IOException {
@@ -249,6 +247,10 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
         || effect == Effect.SYNC_RANGE
         || effect == Effect.SYNC_ALL
         || effect == Effect.SYNCHRONOUS_WRITE;
+  }
+
+  boolean isOnDeletedFile() {
+    return file.toString().endsWith(" (deleted)");
   }
 
   boolean hasOpenFlag(int flag) {

@@ -37,5 +37,7 @@ final class Libc {
   static native long process_vm_readv(
       int process, long[] local, long localCount, long[] remote, long remoteCount, long flags);
 
+  static native long lseek(int descriptor, long offset, int whence);
+
   static native int close(int descriptor);
 }

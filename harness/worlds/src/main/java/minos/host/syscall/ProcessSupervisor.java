@@ -26,8 +26,6 @@ import minos.local.LocalProgram;
  * rules.
  */
 public final class ProcessSupervisor extends Supervisor {
-  private static final int EIO = 5;
-
   private static final int ENOSYS = 38;
   private static final int STANDARD_ERROR = 2;
 
@@ -95,7 +93,11 @@ public final class ProcessSupervisor extends Supervisor {
    * @param workFolder a new working folder for the supervisor, on the same file system as the data
    */
   public ProcessSupervisor(Path folder, Path workFolder, WatchOptions options) throws IOException {
-    super(folder.toRealPath(), options.isDiagnosticLog(), options.statistics());
+    super(
+        folder.toRealPath(),
+        options.isDiagnosticLog(),
+        options.statistics(),
+        /* canFailSyncs= */ true);
     this.socket = Files.createDirectories(workFolder).resolve("socket");
     this.options = options;
     this.watchedData =
@@ -172,12 +174,28 @@ public final class ProcessSupervisor extends Supervisor {
     // A cached sync also covers the next writes, and so would hide a sync that the store skips.
     return diskRule.equals(DiskRule.HEALTHY)
         && !expectsPowerLoss
+        && !watchedData.hasFailedSync()
         && sightings.filter(CallSightings::hasSeenUnsyncedWrite).isEmpty();
   }
 
   @Override
   void onCachedSync(Path file) {
     watchedData.recordCachedSync(file);
+  }
+
+  @Override
+  void recordWrite(CallListener.Call call, FileCall write) throws IOException {
+    watchedData.record(call, write);
+  }
+
+  @Override
+  void recordFailedSync(CallListener.Call call, FileCall sync) throws IOException {
+    watchedData.recordFailedSync(call, sync);
+  }
+
+  @Override
+  boolean wouldAppendRepair(FileCall sync) {
+    return watchedData.wouldAppendRepair(sync);
   }
 
   private void passNonDataCall(CallListener.Call call) {
@@ -216,8 +234,7 @@ public final class ProcessSupervisor extends Supervisor {
     } else if (diskRule.failsSync() && fileCall.isSync()) {
       failedCalls++;
       diskRule = DiskRule.HEALTHY;
-      statistics.recordWhyDataSurvived(Spared.FAILED_SYNC);
-      call.completeWith(EIO);
+      failSync(call, fileCall);
     } else if (diskRule.syncDelayMillis() > 0 && fileCall.isSync()) {
       slowedCalls++;
       if (!diskRule.equals(DiskRule.STALLED)) {
@@ -226,6 +243,15 @@ public final class ProcessSupervisor extends Supervisor {
       }
     } else {
       recordAndProceed(call, fileCall);
+    }
+  }
+
+  private void failSync(CallListener.Call call, FileCall sync) {
+    try {
+      recordFailedSync(call, sync);
+      call.completeWith(EIO);
+    } catch (IOException e) {
+      handleUndecodedCall(call, e);
     }
   }
 

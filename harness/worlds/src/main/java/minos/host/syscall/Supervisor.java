@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
+import minos.cluster.CallPoint.Action;
+import minos.cluster.ErrorPathCounts;
 import minos.cluster.SystemCalls;
 import minos.sighting.MarkedFiles;
 
@@ -25,10 +27,12 @@ public abstract sealed class Supervisor implements AutoCloseable
    */
   public static final String PERL_BADLANG = "PERL_BADLANG";
 
+  static final int EIO = 5;
   static final int ENOSPC = 28;
 
   final Path dataFolder;
   final SyscallStatistics statistics;
+  final SeenPoints points;
   Optional<CallSightings> sightings = Optional.empty();
 
   /** Matches files that are not data, such as the server's diagnostic log. */
@@ -41,7 +45,20 @@ public abstract sealed class Supervisor implements AutoCloseable
   private long writtenBytes;
   private volatile boolean isSteadyLeader;
 
-  Supervisor(Path dataFolder, Predicate<Path> isDiagnosticLog, SyscallStatistics statistics) {
+  /** The file that a short write has filled; its next write or sync fails. */
+  private Optional<Path> fullFile = Optional.empty();
+
+  /**
+   * Creates the supervisor of a server that has not started yet.
+   *
+   * @param canFailSyncs whether {@link #recordFailedSync} keeps later syncs from writing its pages
+   */
+  Supervisor(
+      Path dataFolder,
+      Predicate<Path> isDiagnosticLog,
+      SyscallStatistics statistics,
+      boolean canFailSyncs) {
+    this.points = new SeenPoints(canFailSyncs);
     this.dataFolder = dataFolder;
     this.isDiagnosticLog = isDiagnosticLog;
     this.statistics = statistics;
@@ -60,13 +77,26 @@ public abstract sealed class Supervisor implements AutoCloseable
     return true;
   }
 
-  /** Called for each file that a cached call synced. */
+  /** Called for each file that a cached call synced, or that the kernel would have written back. */
   void onCachedSync(Path file) {}
+
+  /** Called before Minos writes in the caller's place. */
+  void recordWrite(CallListener.Call call, FileCall write) throws IOException {}
+
+  /** Called before a sync fails. */
+  void recordFailedSync(CallListener.Call call, FileCall sync) throws IOException {}
+
+  /** Whether the next append and its sync would make up for a failure of this sync. */
+  boolean wouldAppendRepair(FileCall sync) {
+    return false;
+  }
 
   /** Replaces the listener with a new one for the next start of the server. */
   public synchronized void restartListenerAt(Path socket) throws IOException {
     close();
     lastCallByFilePattern.clear();
+    points.beforeStart();
+    fullFile = Optional.empty();
     listener = Optional.of(new CallListener(socket, this::receive));
   }
 
@@ -104,16 +134,100 @@ public abstract sealed class Supervisor implements AutoCloseable
   synchronized void answerUnlessTrapped(
       CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
     Optional<String> kind = fileCall.flatMap(decoded -> recordCall(call, decoded));
+    if (fileCall.filter(this::needsSpaceInFullFile).isPresent()) {
+      fullFile = Optional.empty();
+      call.completeWith(ENOSPC);
+      return;
+    }
     if (trap.isEmpty()) {
       answer.run();
       return;
     }
     String file = kind.isEmpty() ? "" : relativePath(fileCall.orElseThrow()).toString();
-    Runnable fail = () -> call.completeWith(ENOSPC);
-    boolean isHeld = trap.get().tryHold(call.threadId, kind, file, answer, fail);
+    CallTrap.Call answers =
+        kind.isEmpty() ? answer::run : new DataCall(call, fileCall.orElseThrow(), answer);
+    boolean isHeld = trap.get().tryHold(call.threadId, kind, file, answers);
     if (!isHeld) {
       answer.run();
     }
+  }
+
+  /**
+   * A sync fails, too. So a server that overlooks the short count, but checks its sync,
+   * acknowledges nothing.
+   */
+  private boolean needsSpaceInFullFile(FileCall call) {
+    return fullFile.equals(Optional.of(call.file())) && (call.isWrite() || call.isSync());
+  }
+
+  /** The answers that a fault can give to a call on a data file. */
+  private final class DataCall implements CallTrap.Call {
+    private final CallListener.Call call;
+    private final FileCall fileCall;
+    private final Runnable ordinaryAnswer;
+
+    DataCall(CallListener.Call call, FileCall fileCall, Runnable ordinaryAnswer) {
+      this.call = call;
+      this.fileCall = fileCall;
+      this.ordinaryAnswer = ordinaryAnswer;
+    }
+
+    @Override
+    public void proceed() {
+      ordinaryAnswer.run();
+    }
+
+    @Override
+    public boolean allows(Action action) {
+      return !action.cutsWrite()
+          || PartialWrite.of(call, fileCall)
+              .filter(part -> action == Action.TORN_WRITE || part.canComplete())
+              .isPresent();
+    }
+
+    @Override
+    public boolean isHarmless(Action action) {
+      return action == Action.FAILED_SYNC && wouldAppendRepair(fileCall);
+    }
+
+    @Override
+    public void fail(Action action) throws IOException {
+      // Another thread may have moved the end of the file since the call was chosen.
+      Optional<PartialWrite> part =
+          action == Action.SHORT_WRITE ? PartialWrite.of(call, fileCall) : Optional.empty();
+      if (part.isPresent()) {
+        recordWrite(call, part.get().asCall());
+        fullFile = Optional.of(fileCall.file());
+        part.get().complete();
+      } else if (action == Action.FAILED_SYNC) {
+        recordFailedSync(call, fileCall);
+        call.completeWith(EIO);
+      } else {
+        call.completeWith(ENOSPC);
+      }
+    }
+
+    @Override
+    public Optional<TornWrite> tear() throws IOException {
+      Optional<PartialWrite> part = PartialWrite.of(call, fileCall);
+      if (part.isEmpty()) {
+        return Optional.empty();
+      }
+      recordWrite(call, part.get().asCall());
+      return Optional.of(new TornWrite(fileCall.file(), part.get().prepare()));
+    }
+  }
+
+  /** The part of a write that reaches the disk before the power fails. */
+  record TornWrite(Path file, PartialWrite.Prepared part) {}
+
+  /** Makes a torn write durable. The server must be dead, or it could append behind that. */
+  synchronized void writeBack(TornWrite torn) throws IOException {
+    try (PartialWrite.Prepared part = torn.part()) {
+      part.write();
+      part.file().force(/* metaData= */ false);
+    }
+    onCachedSync(torn.file());
   }
 
   /** Counts a call and returns its kind; empty if faults never target this call. */
@@ -124,18 +238,22 @@ public abstract sealed class Supervisor implements AutoCloseable
     }
     Path file = relativePath(fileCall);
     writtenBytes += fileCall.isWrite() ? fileCall.sizeOrFlags() : 0;
-    if (trap.isEmpty() && allowsCaching()) {
+    if (trap.isEmpty() && fullFile.isEmpty() && allowsCaching()) {
       callCache.cache(
           call,
           fileCall,
           repeat -> {
             writtenBytes += fileCall.isWrite() ? repeat.argument(2) : 0;
             sightings.ifPresent(it -> it.record(repeat, fileCall));
-            String unused =
-                statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader);
+            points.add(statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader));
           });
     }
-    return Optional.of(statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader));
+    String kind = statistics.recordCall(name, file, lastCallByFilePattern, isSteadyLeader);
+    points.add(kind);
+    if (!points.canCutWrites(kind) && PartialWrite.mayOccurAt(call, fileCall)) {
+      points.allowCutWrites(kind);
+    }
+    return Optional.of(kind);
   }
 
   /** Uses the second path, such as a rename's target, if the first is outside the data folder. */
@@ -151,7 +269,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   synchronized CallTrap setTrap(CallPoint target) {
     flushCallCache();
-    trap = Optional.of(new CallTrap(target, statistics));
+    trap = Optional.of(new CallTrap(target, statistics, points));
     return trap.get();
   }
 
@@ -167,6 +285,10 @@ public abstract sealed class Supervisor implements AutoCloseable
     if (!expectedTrap.triggered.isDone()) {
       removeTrap(expectedTrap, /* answer= */ any -> {}); // it holds no call
     }
+  }
+
+  synchronized void beginLoad(ErrorPathCounts counts) {
+    points.beginLoad(counts);
   }
 
   /** Sets whether this server leads a working cluster, so that its calls count as routine. */

@@ -6,15 +6,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
-import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
-import minos.time.RealTime;
 
 /**
- * Classifies the file system calls of a cluster's servers, and decides which calls a fault hits. A
- * call's kind consists of its name, its file name pattern, and the previous call on that pattern.
- * Example: {@code fsync *.wal after write}. Thread-safe.
+ * Classifies the file system calls of a cluster's servers, and decides which calls an armed fault
+ * hits. A call's kind consists of its name, its file name pattern, and the previous call on that
+ * pattern. Example: {@code fsync *.wal after write}. Thread-safe.
  *
  * <p>A fault either waits a few seconds for a call, or is <em>armed</em>: it keeps waiting while
  * later faults are injected, since these may provoke rare calls.
@@ -36,12 +35,6 @@ public final class SyscallStatistics {
 
   private static final int CACHED_FILES_MAX = 1_000;
 
-  /** Below 1, so that the first in a series of rare calls is not always picked. */
-  private static final double PICK_PROBABILITY_MAX = 0.5;
-
-  /** The expected rate at which a waiting fault picks a call, if all kinds keep occurring. */
-  private static final double PICKS_PER_SECOND = 4;
-
   /**
    * The probability that an armed fault picks a non-routine call: one of a kind that a steady
    * leader hardly ever makes. An election or catch-up makes about ten such calls.
@@ -57,21 +50,12 @@ public final class SyscallStatistics {
    */
   private static final int ROUTINE_ONE_IN = 25;
 
-  private final RealTime clock = new RealTime();
-
-  /** The numbers of hits, both by kind and by {@link #hitKey}. May be shared with other runs. */
-  private Map<String, Integer> hitCounts = new HashMap<>();
-
   private final Map<String, Long> callsByKind = new HashMap<>();
   private final Map<String, Long> steadyLeaderCallsByKind = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
   private final Set<SystemCalls.Spared> sparedReasons = new HashSet<>();
   private final Set<String> hitKinds = new HashSet<>();
-
-  synchronized void shareHitCounts(Map<String, Integer> sharedHits) {
-    hitCounts = sharedHits;
-  }
 
   /**
    * Counts a call, and returns its kind.
@@ -97,9 +81,8 @@ public final class SyscallStatistics {
     return kind;
   }
 
-  /** The file name pattern in a kind: {@code *.wal} for {@code fsync *.wal after write}. */
-  static String patternOf(String kind) {
-    return kind.replaceAll("^\\S+ | after \\S+$", "");
+  synchronized long callCount(String kind) {
+    return callsByKind.getOrDefault(kind, 0L);
   }
 
   /** Whether there are more name patterns than the basic three: a folder, a log and a term file. */
@@ -128,62 +111,28 @@ public final class SyscallStatistics {
   }
 
   /**
-   * The probability that a waiting fault picks this call. In each second, a rare kind is as likely
-   * to be picked as a frequent one. Each hit makes a kind less likely. The probability grows the
-   * longer the fault waits.
-   */
-  synchronized double waitingPickProbability(String kind, CallPoint fault, double waitedSeconds) {
-    double totalWeight =
-        callsByKind.keySet().stream().mapToDouble(otherKind -> weight(otherKind, fault)).sum();
-    double secondsPerCall = clock.nanos() / 1e9 / callsByKind.getOrDefault(kind, 1L);
-    double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4); // 2 after 0.5 s, 17 after 1 s
-    double probability =
-        PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor;
-    return Math.min(PICK_PROBABILITY_MAX, probability);
-  }
-
-  /**
    * The probability that an armed fault picks this call. Favors kinds that occur only in elections,
    * catch-ups and recovery, and kinds with few hits.
    *
+   * @param hits how often faults have hit a kind
    * @param occurrence 1 for the first call of this kind since the fault was armed
    * @param wasIdle whether the server has been idle since the fault was armed. Its next calls then
    *     usually belong to an election, even if client writes cause the same kinds of calls
    */
   synchronized double armedPickProbability(
-      String kind, CallPoint fault, int occurrence, boolean wasIdle) {
+      String kind, ToIntFunction<String> hits, int occurrence, boolean wasIdle) {
     boolean isMadeBySteadyLeader =
         steadyLeaderCallsByKind.getOrDefault(kind, 0L) * ROUTINE_ONE_IN
             > callsByKind.getOrDefault(kind, 0L);
     // With only a log and a term file, a catch-up makes the same calls as normal writes, so no call
     // counts as routine.
     boolean isRoutine = !wasIdle && hasManyFiles() && isMadeBySteadyLeader;
-    double meanHits =
-        callsByKind.keySet().stream()
-            .mapToInt(otherKind -> hits(otherKind, fault))
-            .average()
-            .orElse(0);
+    double meanHits = callsByKind.keySet().stream().mapToInt(hits).average().orElse(0);
     // Above 1 if this kind has had fewer hits than the average kind.
-    double novelty = Math.min(2, (1 + meanHits) / (1 + hits(kind, fault)));
+    double novelty = Math.min(2, (1 + meanHits) / (1 + hits.applyAsInt(kind)));
     return (isRoutine ? ARMED_ROUTINE_PICK_PROBABILITY : ARMED_PICK_PROBABILITY)
         * novelty
         / occurrence;
-  }
-
-  /**
-   * How often faults have hit the kind. A hit with the same action and position (before or after
-   * the call) as this fault counts twice.
-   */
-  private int hits(String kind, CallPoint fault) {
-    return hitCounts.getOrDefault(kind, 0) + hitCounts.getOrDefault(hitKey(kind, fault), 0);
-  }
-
-  private double weight(String kind, CallPoint fault) {
-    return Math.pow(1 + hits(kind, fault), -2);
-  }
-
-  private static String hitKey(String kind, CallPoint fault) {
-    return kind + fault.isAfterCall() + fault.action();
   }
 
   /** Records why a simulated fault had to keep data that a real one could have lost. */
@@ -191,10 +140,8 @@ public final class SyscallStatistics {
     sparedReasons.add(reason);
   }
 
-  synchronized void recordHit(CallPoint point) {
-    hitKinds.add(point.kind());
-    hitCounts.merge(point.kind(), 1, Integer::sum);
-    hitCounts.merge(hitKey(point.kind(), point), 1, Integer::sum);
+  synchronized void recordHit(String kind) {
+    hitKinds.add(kind);
   }
 
   synchronized SystemCalls.Kinds summary() {

@@ -2,6 +2,7 @@ package minos.host.syscall;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +113,11 @@ enum SystemCall {
     // IS_ARM is not yet initialized while the constants are built.
     this.number = System.getProperty("os.arch").equals("aarch64") ? armNumber : x86Number;
     this.target = target;
+  }
+
+  /** Whether the call writes data from the caller's memory, and not from another file. */
+  boolean writesFromMemory() {
+    return Set.of(WRITE, PWRITE, WRITEV, PWRITEV, PWRITEV2).contains(this);
   }
 
   static SystemCall of(int number) {

@@ -47,6 +47,15 @@ final class WatchedData {
   /** Whether Minos itself may have changed the files; a power loss must not undo that. */
   private boolean expectsExternalChanges;
 
+  /** The sync that has failed since the server started. */
+  private Optional<Sync> failedSync = Optional.empty();
+
+  private record Sync(Path file, long process, int descriptor) {
+    static Sync of(CallListener.Call call, FileCall sync) throws IOException {
+      return new Sync(sync.file(), call.processId(), call.descriptor());
+    }
+  }
+
   /**
    * The result of a power loss.
    *
@@ -85,8 +94,7 @@ final class WatchedData {
       case MAP -> recordMmap(call, secondPath);
       case TRUNCATE -> unsynced.beforeTruncate(file, secondPath, fileCall.sizeOrFlags());
       case ALLOCATE -> recordFallocate(call, fileCall);
-      case FSYNC ->
-          unsynced.sync(file, secondPath, /* isDataOnly= */ call.syscall == SystemCall.FDATASYNC);
+      case FSYNC -> recordSync(call, fileCall);
       case SYNC_RANGE -> recordMsync(call);
       case SYNC_ALL -> unsynced.syncAll();
       case RENAME -> recordRename(file, secondPath);
@@ -99,6 +107,31 @@ final class WatchedData {
     if (fileCall.isWrite() || fileCall.isSync()) {
       isTrackingLost = false;
     }
+  }
+
+  private void recordSync(CallListener.Call call, FileCall sync) throws IOException {
+    boolean followsFailure = failedSync.filter(it -> it.file().equals(sync.file())).isPresent();
+    if (followsFailure && !failedSync.equals(Optional.of(Sync.of(call, sync)))) {
+      // Linux would report the error to this descriptor, too. Since it succeeds, it must write.
+      unsynced.forgetFailedSyncs();
+    }
+    boolean isDataOnly = call.syscall == SystemCall.FDATASYNC;
+    unsynced.sync(sync.file(), sync.secondPath(), isDataOnly);
+  }
+
+  void recordFailedSync(CallListener.Call call, FileCall sync) throws IOException {
+    if (sync.effect() == SystemCall.Effect.FSYNC) {
+      failedSync = Optional.of(Sync.of(call, sync));
+      unsynced.failSync(sync.secondPath());
+    }
+  }
+
+  boolean hasFailedSync() {
+    return failedSync.isPresent();
+  }
+
+  boolean wouldAppendRepair(FileCall sync) {
+    return unsynced.wouldAppendRepair(sync.secondPath());
   }
 
   private void recordOpen(FileCall call) throws IOException {
@@ -192,6 +225,9 @@ final class WatchedData {
   void beforeStart() throws IOException {
     syncUnseenChanges();
     unsynced.afterExit();
+    // To exit after a failed sync is correct, although the next start cannot tell what it lost.
+    unsynced.forgetFailedSyncs();
+    failedSync = Optional.empty();
     untrackableReason = Optional.empty();
     firstUndecodedAt = Optional.empty();
     isTrackingLost = false;

@@ -3,6 +3,7 @@ package minos.host.unsynced;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -37,7 +38,7 @@ final class DiskPages {
   }
 
   /** The index of the page that contains the byte at {@code offset}. */
-  private static int pageAt(long offset) {
+  static int pageAt(long offset) {
     return pageCount(offset + 1) - 1;
   }
 
@@ -157,6 +158,22 @@ final class DiskPages {
     return bytes;
   }
 
+  /** The pages with data that are known, or that reach beyond the synced length. */
+  BitSet pagesThatMayDiffer(Path file, long syncedBytes) throws IOException {
+    long size = Files.size(file);
+    BitSet candidates = (BitSet) knownPages.clone();
+    candidates.set(pageAt(Math.min(syncedBytes, size)), pageCount(size));
+    candidates.and(pagesWithData(file, size));
+    return candidates;
+  }
+
+  /** The on-disk content of a page, which is zeros beyond the synced length. */
+  byte[] onDisk(int page, byte[] current, long syncedBytes) {
+    byte[] known = knownPages.get(page) ? contentByPage.getOrDefault(page, ZEROS) : current;
+    int syncedPart = Math.clamp(syncedBytes - (long) page * PAGE_BYTES, 0, PAGE_BYTES);
+    return Arrays.copyOf(Arrays.copyOf(known, syncedPart), PAGE_BYTES);
+  }
+
   /** Counts the bytes of a range, without the trailing zeros of each page. */
   static long countBytesWithoutTrailingZeros(Path file, RandomAccessFile source, long from, long to)
       throws IOException {
@@ -174,7 +191,7 @@ final class DiskPages {
     return written;
   }
 
-  private static void readPage(RandomAccessFile file, int page, byte[] into) throws IOException {
+  static void readPage(RandomAccessFile file, int page, byte[] into) throws IOException {
     file.seek((long) page * PAGE_BYTES);
     int bytesRead = Math.max(0, file.read(into));
     Arrays.fill(into, bytesRead, PAGE_BYTES, (byte) 0);

@@ -99,6 +99,10 @@ final class TrackedFiles {
         });
   }
 
+  void forgetFailedSyncs() {
+    byInode.values().forEach(UnsyncedFile::forgetFailedSyncs);
+  }
+
   /** Marks the files' content as durable. */
   void markDurable(Map<Path, FileStatus> files) throws IOException {
     unknownOrigins.clear();

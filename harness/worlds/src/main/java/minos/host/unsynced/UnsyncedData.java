@@ -253,6 +253,23 @@ public final class UnsyncedData {
     files.sync(status);
   }
 
+  /** Records that the sync of a file or a folder fails; see {@link FailedPages}. */
+  public void failSync(Path handle) throws IOException {
+    updateFile(handle, (file, status) -> file.failSync(handle));
+  }
+
+  /** Lets the next sync write the pages of all failed ones. */
+  public void forgetFailedSyncs() {
+    files.forgetFailedSyncs();
+  }
+
+  /** Whether the next append and its sync would make up for a sync that fails now. */
+  public boolean wouldAppendRepair(Path handle) {
+    return FileStatus.ofRegular(handle)
+        .filter(it -> files.find(it).filter(file -> file.isDirtyOnlyInLastPage(it)).isPresent())
+        .isPresent();
+  }
+
   private boolean dataSyncCommitsJournal(FileStatus status) {
     Optional<UnsyncedFile> file = files.find(status);
     return file.isEmpty() || file.get().needsJournalCommit(status, status.size());

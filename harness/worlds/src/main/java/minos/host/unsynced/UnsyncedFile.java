@@ -35,6 +35,7 @@ final class UnsyncedFile {
    */
   private final SequencedMap<Integer, Range> synchronousWrites = new LinkedHashMap<>();
 
+  private final FailedPages failedPages = new FailedPages();
   private DiskPages pages = new DiskPages();
   private long syncedBytes;
   private long syncedBlocks;
@@ -75,6 +76,7 @@ final class UnsyncedFile {
 
   void beforeMapping(Path file) throws IOException {
     isMapped = true;
+    failedPages.clear();
     long unused = copyPages(file, COPY_BYTES_MAX);
   }
 
@@ -90,6 +92,7 @@ final class UnsyncedFile {
       pages.rememberRange(file, from, Math.min(from + bytes, syncedBytes));
       forgetPagesOfSynchronousWrites();
     }
+    failedPages.forget(from, from + bytes);
     isBeforeFirstWrite = false;
     sizeBeforeTruncation = OptionalLong.empty();
   }
@@ -139,6 +142,26 @@ final class UnsyncedFile {
     syncRange(status, 0, status.size());
   }
 
+  /**
+   * Records a sync that fails. If Minos may miss a later write of the same bytes, the pages stay
+   * merely unsynced.
+   */
+  void failSync(Path file) throws IOException {
+    if (!isMapped && !isBeforeFirstWrite) {
+      failedPages.addDirty(file, pages, syncedBytes);
+    }
+  }
+
+  void forgetFailedSyncs() {
+    failedPages.clear();
+  }
+
+  /** Whether all unsynced data is in the page that the next append will make dirty again. */
+  boolean isDirtyOnlyInLastPage(FileStatus status) {
+    return syncedBytes < status.size()
+        && DiskPages.pageAt(syncedBytes) == DiskPages.pageAt(status.size());
+  }
+
   /** Syncs a range, rounded out to whole pages as the kernel does. */
   void syncRange(FileStatus status, long from, long to) {
     pages.addHole(syncedBytes, from);
@@ -164,6 +187,7 @@ final class UnsyncedFile {
         }
       }
     }
+    failedPages.forget(from, latestStart + write.bytes());
     synchronousWrites.put(write.thread(), new Range(from, latestStart + write.bytes()));
     if (synchronousWrites.size() > THREADS_MAX) {
       synchronousWrites.pollFirstEntry();
@@ -178,6 +202,7 @@ final class UnsyncedFile {
   /** Marks the current content as durable, although the server has not synced it. */
   void markDurable(Path file, FileStatus status) throws IOException {
     pages = new DiskPages();
+    failedPages.clear();
     sync(status);
     explicitLength = 0;
     isBeforeFirstWrite = true;
@@ -214,6 +239,7 @@ final class UnsyncedFile {
       change =
           Optional.of(new Resize(name, status.inode(), truncatedBytes, oldSynced, explicitLength));
     }
+    failedPages.forget(Math.min(size, status.size()), Long.MAX_VALUE);
     syncedBytes = newSynced;
     explicitLength = size;
     hasNewMetadata = true;
@@ -281,7 +307,8 @@ final class UnsyncedFile {
       long synced = Math.min(syncedBytes, size);
       long keptBytes = choices.chooseKeptBytes(synced, size);
       long newSize = Math.clamp(explicitLength, keptBytes, size);
-      long lostBytes = pages.restore(file, content, synced, choices::drawIsLost);
+      long lostBytes = failedPages.restore(content);
+      lostBytes += pages.restore(file, content, synced, choices::drawIsLost);
       if (keptBytes < size) {
         long zeroedBytes =
             DiskPages.countBytesWithoutTrailingZeros(file, content, keptBytes, newSize);

@@ -22,38 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CallFaultInjectorTest {
   @TempDir private Path root = Path.of(".");
 
-  private record Server(Process process) implements Node {
-    @Override
-    public String name() {
-      return "n1";
-    }
-
-    @Override
-    public void kill() {
-      process.destroyForcibly().onExit().join();
-    }
-
-    @Override
-    public void start() {
-      throw new AssertionError("no restart was asked for");
-    }
-
-    @Override
-    public void pause() {
-      throw new AssertionError("no pause was asked for");
-    }
-
-    @Override
-    public void resume() {
-      throw new AssertionError("no pause was asked for");
-    }
-
-    @Override
-    public State state() {
-      return process.isAlive() ? State.RUNNING : State.GONE;
-    }
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -69,8 +37,9 @@ class CallFaultInjectorTest {
     String calls = "until (-e '../end') { unlink 'a'; append 'new', 'x'; rename 'new', 'a' }";
     try (ProcessSupervisor supervisor =
         SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false)) {
-      Server server =
-          new Server(supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, calls)).start());
+      ScriptServer server =
+          new ScriptServer(
+              supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, calls)).start());
       try {
         SystemCalls striker = new SupervisedServer(server, supervisor).systemCalls();
         assertEquals(

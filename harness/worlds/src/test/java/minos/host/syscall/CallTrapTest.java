@@ -8,10 +8,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath;
+import minos.cluster.ErrorPathCounts;
+import minos.cluster.ErrorPathTable;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -21,15 +26,18 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A fault that waits for a call")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CallTrapTest {
+  private static final String BUSY = "write wal after fsync";
+  private static final String RARE = "rename snapshot after fsync";
+
   @Test
   void remembers_the_other_calls_so_that_a_wrong_pattern_can_be_corrected() {
     CallTrap trap =
-        new CallTrap(
+        trap(
             new CallPoint("fsync wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW),
             new SyscallStatistics());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
-      assertFalse(trap.tryHold(1, Optional.of(kind), "wal", () -> {}, () -> {}));
+      assertFalse(trap.tryHold(1, Optional.of(kind), "wal", () -> {}));
     }
 
     assertEquals(List.of("fsync wal after write", "write wal"), List.copyOf(trap.seenKinds));
@@ -40,18 +48,15 @@ class CallTrapTest {
     SyscallStatistics kinds = new SyscallStatistics();
     String routine = kinds.recordCall("write", Path.of("wal"), new HashMap<>(), true);
     String ofElection = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
-    CallPoint fault =
-        new CallPoint(
-            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
-    double electionChance = kinds.armedPickProbability(ofElection, fault, 1, false);
-    assertEquals(electionChance, kinds.armedPickProbability(routine, fault, 1, false));
+    double electionChance = kinds.armedPickProbability(ofElection, any -> 0, 1, false);
+    assertEquals(electionChance, kinds.armedPickProbability(routine, any -> 0, 1, false));
 
     kinds.recordCall("write", Path.of("snapshot"), new HashMap<>(), false);
     kinds.recordCall("write", Path.of("index"), new HashMap<>(), false);
 
-    assertTrue(electionChance > 3 * kinds.armedPickProbability(routine, fault, 1, false));
-    assertEquals(electionChance, kinds.armedPickProbability(routine, fault, 1, true));
+    assertTrue(electionChance > 3 * kinds.armedPickProbability(routine, any -> 0, 1, false));
+    assertEquals(electionChance, kinds.armedPickProbability(routine, any -> 0, 1, true));
   }
 
   @Test
@@ -67,7 +72,7 @@ class CallTrapTest {
       kinds.recordCall("write", Path.of(file), new HashMap<>(), false);
     }
     CallTrap trap =
-        new CallTrap(
+        trap(
             new CallPoint(
                 CallPoint.ANY_KIND_PREFIX + seed,
                 false,
@@ -76,24 +81,86 @@ class CallTrapTest {
                 CallPoint.Timing.ARMED),
             kinds);
     return IntStream.range(0, 20)
-        .noneMatch(call ->
-            trap.tryHold(
-                1, Optional.of("write term after call" + call), "term", () -> {}, () -> {}));
+        .noneMatch(
+            call -> trap.tryHold(1, Optional.of("write term after call" + call), "term", () -> {}));
   }
 
   @Test
-  void avoids_a_call_that_another_type_of_fault_has_hit() {
+  void that_is_armed_avoids_a_call_that_faults_have_hit() {
     SyscallStatistics kinds = new SyscallStatistics();
     String hit = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     String notHit = kinds.recordCall("truncate", Path.of("wal"), new HashMap<>(), false);
-    kinds.recordHit(new CallPoint(hit, false, 0, CallPoint.Action.FAIL, CallPoint.Timing.NOW));
-    CallPoint crash =
-        new CallPoint(
-            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
+    ToIntFunction<String> hits = kind -> kind.equals(hit) ? 1 : 0;
 
     assertTrue(
-        kinds.armedPickProbability(hit, crash, 1, false)
-            < kinds.armedPickProbability(notHit, crash, 1, false));
+        kinds.armedPickProbability(hit, hits, 1, false)
+            < kinds.armedPickProbability(notHit, hits, 1, false));
+  }
+
+  @Test
+  void that_leaves_its_call_open_takes_each_point_once_before_it_repeats_one() {
+    SeenPoints points = pointsSeenTwice(new ErrorPathCounts(), BUSY, RARE);
+
+    assertEquals(BUSY, strike(points, "kill", RARE, BUSY), "the busiest point comes first");
+    assertEquals(RARE, strike(points, "kill", BUSY, BUSY, RARE));
+    assertEquals(BUSY, strike(points, "power loss", BUSY, RARE), "another answer");
+    assertEquals("unlink old", strike(points, "power loss", BUSY, "unlink old"), "a new point");
+  }
+
+  @Test
+  void goes_on_where_another_run_has_stopped() {
+    ErrorPathCounts shared = new ErrorPathCounts();
+    assertEquals(BUSY, strike(pointsSeenTwice(shared, BUSY, RARE), "kill", BUSY, RARE));
+
+    assertEquals(RARE, strike(pointsSeenTwice(shared, BUSY, RARE), "kill", BUSY, RARE));
+  }
+
+  @Test
+  void takes_any_call_in_the_end_and_counts_the_due_one_as_missed() {
+    ErrorPathCounts counts = new ErrorPathCounts();
+    SeenPoints points = pointsSeenTwice(counts, BUSY, RARE);
+    ErrorPath rare = new ErrorPath(RARE, ErrorPath.Answer.KILL_BEFORE);
+    counts.addHits(new ErrorPath(BUSY, rare.answer()), 5);
+
+    for (int misses = 0; misses < 2; misses++) {
+      assertEquals(ErrorPathTable.State.UNTRIED, stateOf(rare, points));
+      CallTrap trap = new CallTrap(open("kill"), new SyscallStatistics(), points);
+      trap.stopChoosing();
+      assertTrue(trap.tryHold(1, Optional.of(BUSY), "wal", () -> {}));
+      trap.countMisses();
+    }
+
+    assertEquals(ErrorPathTable.State.NOT_REACHED, stateOf(rare, points));
+  }
+
+  private static ErrorPathTable.State stateOf(ErrorPath path, SeenPoints points) {
+    return ErrorPathTable.of(points.errorPaths().stream(), List.of()).states().get(path);
+  }
+
+  private static SeenPoints pointsSeenTwice(ErrorPathCounts counts, String... kinds) {
+    SeenPoints points = new SeenPoints(/* canFailSyncs= */ true);
+    points.beginLoad(counts);
+    Stream.concat(Stream.of(kinds), Stream.of(kinds)).forEach(points::add);
+    return points;
+  }
+
+  private static CallPoint open(String action) {
+    return CallPoint.parse("before 'any call by 1'; hold 0 ms; " + action).orElseThrow();
+  }
+
+  /** Returns the call that the fault has hit. */
+  private static String strike(SeenPoints points, String action, String... calls) {
+    SyscallStatistics statistics = new SyscallStatistics();
+    statistics.recordCall("write", Path.of("wal"), new HashMap<>(Map.of("wal", "fsync")), false);
+    CallTrap trap = new CallTrap(open(action), statistics, points);
+    return Stream.of(calls)
+        .filter(it -> trap.tryHold(1, Optional.of(it), "wal", () -> {}))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static CallTrap trap(CallPoint target, SyscallStatistics statistics) {
+    return new CallTrap(target, statistics, new SeenPoints(/* canFailSyncs= */ true));
   }
 
   @Test
@@ -111,8 +178,8 @@ class CallTrapTest {
         CallPoint.parse("before 'write *-bf*-*d*-a*dd-*/data'; hold 0 ms; kill").orElseThrow();
 
     assertTrue(
-        new CallTrap(recorded, new SyscallStatistics())
-            .tryHold(1, Optional.of("write */data"), "data", () -> {}, () -> {}));
+        trap(recorded, new SyscallStatistics())
+            .tryHold(1, Optional.of("write */data"), "data", () -> {}));
   }
 
   @Test
@@ -122,7 +189,7 @@ class CallTrapTest {
     Polling.pause(Duration.ofMillis(1_100));
 
     for (CallTrap trap : traps) {
-      assertTrue(trap.tryHold(1, Optional.of("write vote"), "vote", () -> {}, () -> {}));
+      assertTrue(trap.tryHold(1, Optional.of("write vote"), "vote", () -> {}));
     }
   }
 
@@ -130,13 +197,13 @@ class CallTrapTest {
   void that_names_a_number_holds_that_call_on_a_file_and_counts_as_no_hit() {
     SyscallStatistics statistics = new SyscallStatistics();
     CallTrap trap =
-        new CallTrap(
+        trap(
             CallPoint.parse("armed; before 'call number 2'; hold 9 ms; go on").orElseThrow(),
             statistics);
 
-    assertFalse(trap.tryHold(1, Optional.of("write wal"), "wal", () -> {}, () -> {}));
-    assertFalse(trap.tryHold(1, Optional.empty(), "", () -> {}, () -> {}));
-    assertTrue(trap.tryHold(1, Optional.of("fsync wal"), "wal", () -> {}, () -> {}));
+    assertFalse(trap.tryHold(1, Optional.of("write wal"), "wal", () -> {}));
+    assertFalse(trap.tryHold(1, Optional.empty(), "", () -> {}));
+    assertTrue(trap.tryHold(1, Optional.of("fsync wal"), "wal", () -> {}));
 
     assertEquals("fsync wal", trap.triggered.join().point().kind());
     assertEquals(new SyscallStatistics().summary(), statistics.summary());
@@ -151,11 +218,11 @@ class CallTrapTest {
 
   private static String firstHeld(String kind) {
     CallTrap trap =
-        new CallTrap(
+        trap(
             CallPoint.parse("before '" + kind + "'; hold 0 ms; fail").orElseThrow(),
             new SyscallStatistics());
     return Stream.of("fsync wal after write", "write wal after fsync", "write wal after write")
-        .filter(it -> trap.tryHold(1, Optional.of(it), "wal", () -> {}, () -> {}))
+        .filter(it -> trap.tryHold(1, Optional.of(it), "wal", () -> {}))
         .findFirst()
         .orElseThrow();
   }
@@ -163,6 +230,6 @@ class CallTrapTest {
   private static CallTrap armedStall(int seed) {
     String label =
         "armed; before '%s%d'; hold 9 ms; go on".formatted(CallPoint.ANY_KIND_PREFIX, seed);
-    return new CallTrap(CallPoint.parse(label).orElseThrow(), new SyscallStatistics());
+    return trap(CallPoint.parse(label).orElseThrow(), new SyscallStatistics());
   }
 }

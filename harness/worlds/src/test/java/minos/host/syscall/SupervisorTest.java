@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -236,48 +234,5 @@ class SupervisorTest {
           result.output());
       assertEquals(1, supervisor.report().failed());
     }
-  }
-
-  @Test
-  void takes_rare_kinds_of_calls_more_readily_and_those_that_were_hit_less() {
-    SyscallStatistics kinds = new SyscallStatistics();
-    Map<String, String> latest = new HashMap<>();
-    CallPoint fault =
-        new CallPoint(
-            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
-    String frequent = "";
-    for (int write = 0; write < 10_000; write++) {
-      frequent = kinds.recordCall("write", Path.of("wal/" + write + ".log"), latest, false);
-    }
-    String rare = kinds.recordCall("rename", Path.of("wal/7.log"), latest, false);
-    double before = kinds.waitingPickProbability(frequent, fault, 0);
-    for (int hits = 0; hits < 100; hits++) {
-      kinds.recordHit(fault.withKind(frequent));
-    }
-
-    assertEquals(
-        List.of("write wal/*.log after write", "rename wal/*.log after write"),
-        List.of(frequent, rare));
-    assertTrue(kinds.waitingPickProbability(rare, fault, 0) > 100 * before);
-    assertTrue(kinds.waitingPickProbability(frequent, fault, 0) < before / 10);
-  }
-
-  @Test
-  void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
-    CallPoint fault =
-        new CallPoint("write wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
-    SyscallStatistics earlier = new SyscallStatistics();
-    SyscallStatistics later = new SyscallStatistics();
-    Map<String, Integer> shared = new HashMap<>();
-    earlier.shareHitCounts(shared);
-    for (int call = 0; call < 1_000; call++) {
-      earlier.recordHit(fault);
-      later.recordCall(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
-    }
-    double alone = later.waitingPickProbability("write wal", fault, 0);
-
-    later.shareHitCounts(shared);
-
-    assertTrue(later.waitingPickProbability("write wal", fault, 0) < alone / 10);
   }
 }

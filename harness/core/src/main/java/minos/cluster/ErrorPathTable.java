@@ -1,0 +1,73 @@
+package minos.cluster;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import minos.text.Labelled;
+
+/** The error paths of a store, and which of them one or more runs have tried. */
+public record ErrorPathTable(SortedMap<ErrorPath, State> states) {
+  public static final ErrorPathTable EMPTY = new ErrorPathTable(new TreeMap<>());
+
+  /** If two nodes or runs disagree about a path, the later constant holds. */
+  public enum State implements Labelled {
+    /** The call was made only before the first client, when there was nothing to lose. */
+    FIRST_START_ONLY,
+    UNTRIED,
+    /** The call did not come again while a fault waited, neither under load nor in a restart. */
+    NOT_REACHED,
+    /** A fault took the path, and clients could have seen its effect. */
+    TRIED
+  }
+
+  public ErrorPathTable {
+    states = Collections.unmodifiableSortedMap(new TreeMap<>(states));
+  }
+
+  public static ErrorPathTable of(Stream<SeenErrorPath> seen, Collection<ErrorPath> tried) {
+    SortedMap<ErrorPath, State> states = new TreeMap<>();
+    seen.forEach(it -> states.merge(it.path(), it.stateUnlessTried(), ErrorPathTable::later));
+    tried.forEach(path -> states.put(path, State.TRIED));
+    return new ErrorPathTable(states);
+  }
+
+  public ErrorPathTable plus(ErrorPathTable other) {
+    SortedMap<ErrorPath, State> merged = new TreeMap<>(states);
+    other.states.forEach((path, state) -> merged.merge(path, state, ErrorPathTable::later));
+    return new ErrorPathTable(merged);
+  }
+
+  private static State later(State one, State other) {
+    return Collections.max(List.of(one, other));
+  }
+
+  public List<ErrorPath> paths(State state) {
+    return states.entrySet().stream()
+        .filter(it -> it.getValue() == state)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** The stored form: for each point, the label of each answer and of its state. */
+  public Map<String, Map<String, String>> labels() {
+    Map<String, Map<String, String>> byPoint = new LinkedHashMap<>();
+    states.forEach((path, state) ->
+        byPoint
+            .computeIfAbsent(path.point(), any -> new LinkedHashMap<>())
+            .put(path.answer().label(), state.label()));
+    return byPoint;
+  }
+
+  /** Such as {@code 61 of 78, and 4 not reached}. */
+  public String summary() {
+    int tried = paths(State.TRIED).size();
+    int notReached = paths(State.NOT_REACHED).size();
+    return "%d of %d".formatted(tried, tried + paths(State.UNTRIED).size())
+        + (notReached == 0 ? "" : ", and " + notReached + " not reached");
+  }
+}

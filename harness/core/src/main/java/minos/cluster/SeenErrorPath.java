@@ -1,0 +1,41 @@
+package minos.cluster;
+
+/**
+ * An error path whose call a server has made, and how often faults have aimed at it.
+ *
+ * @param hits the faults that took this path, on any node and in any run that shares its counts
+ * @param misses the faults that waited for it in vain
+ */
+public record SeenErrorPath(ErrorPath path, Occasion occasion, int hits, int misses) {
+  /** A path is awaited once under load and once after a restart; then others go first. */
+  private static final int MISSES_PER_TURN = 2;
+
+  /** When the server has made the call. */
+  public enum Occasion {
+    /** Before any client, when there was nothing to lose. */
+    FIRST_START,
+    /** At most once between two starts, as in a recovery. */
+    ONCE_PER_START,
+    REPEATEDLY
+  }
+
+  /** The paths with the lowest turn are due. */
+  public int turn() {
+    return MISSES_PER_TURN * hits + misses;
+  }
+
+  /** Whether a restart is the likeliest way to make the server repeat the call. */
+  public boolean needsRestart() {
+    return occasion != Occasion.REPEATEDLY || misses % MISSES_PER_TURN > 0;
+  }
+
+  /** The state of this path in a run that has not tried it. */
+  ErrorPathTable.State stateUnlessTried() {
+    if (occasion == Occasion.FIRST_START) {
+      return ErrorPathTable.State.FIRST_START_ONLY;
+    }
+    return hits == 0 && misses >= MISSES_PER_TURN
+        ? ErrorPathTable.State.NOT_REACHED
+        : ErrorPathTable.State.UNTRIED;
+  }
+}

@@ -1,0 +1,143 @@
+package minos.fault.schedule;
+
+import static minos.fault.BuiltInFaultType.POWER_LOSS_AT_CALL;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath.Answer;
+import minos.cluster.SeenErrorPath;
+import minos.cluster.StoreEvent.Kind;
+import minos.fault.BuiltInFaultType;
+import minos.fault.FaultType;
+import minos.fault.schedule.RoundStep.Purpose;
+
+/**
+ * Tries the error path that is due: waits for its call, gives the answer, lets the store
+ * acknowledge more writes, and restarts the node. The round names only the answer; the fault takes
+ * whichever due call comes first, so that a rare one holds up no other.
+ */
+record SweepRound(DenseTargets targets, RoundBuilder steps) {
+  /** Lets the writes end that were under way, so that the next one has met the fault. */
+  private static final long SETTLE_NANOS = 50_000_000;
+
+  /** How long clients may read back before the next path; the final reads cover the rest. */
+  private static final int READING_MILLIS_MAX = 300;
+
+  private record Aim(String node, Answer answer, boolean needsRestart) {}
+
+  boolean isPossible() {
+    return !answers().isEmpty();
+  }
+
+  List<RoundStep> draw() {
+    Aim aim = chooseAim();
+    boolean hasReplicas =
+        targets.roles().mainRole().nodes().contains(aim.node()) && !targets.followers().isEmpty();
+    AimedRound aimed = new AimedRound(targets, steps);
+    if (hasReplicas && aimed.canPartition()) {
+      // The other holders would repair the node before clients could see what it has lost. But half
+      // a record harms only the writes behind it, so these have to come first.
+      boolean restartsTwice = aim.answer().action().cutsWrite();
+      return aimed.onBareMajorityWith(aim.node(), () -> strike(aim, restartsTwice));
+    }
+    steps.add(strike(aim, /* restartsTwice= */ true));
+    steps.await(Kind.WRITE, Purpose.RECOVERY);
+    steps.sleepUpToMillis(READING_MILLIS_MAX);
+    return steps.collected();
+  }
+
+  /** Returns the step that restarts the node. */
+  private RoundStep strike(Aim aim, boolean restartsTwice) {
+    CallPoint.Action action = aim.answer().action();
+    CallPoint point =
+        aim.answer()
+            .at(
+                CallPoint.ANY_KIND_PREFIX + steps.nextSeed().state(),
+                action.kills() ? AimedRound.HOLD_MILLIS : 0,
+                aim.needsRestart() ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW);
+    RoundStep restart = steps.injectAtSyscall(typeOf(aim.answer()), aim.node(), point);
+    if (!action.kills()) {
+      steps.add(new RoundStep.Sleep(SETTLE_NANOS));
+      // A correct server may exit or refuse writes now, so this does not wait long.
+      steps.await(
+          Kind.WRITE, targets.roles().nodeCount() == 1 ? Purpose.TRIGGER : Purpose.WEAK_MOMENT);
+    }
+    Optional<FaultType> crash = lastCrash(aim);
+    if (!restartsTwice || crash.isEmpty()) {
+      return restart;
+    }
+    steps.add(restart);
+    steps.await(Kind.WRITE, Purpose.MAJORITY);
+    return steps.inject(crash.get(), (now, type) -> now.onNodes(type, List.of(aim.node())));
+  }
+
+  /** A power loss, if it is selected, and nothing else serves better. */
+  private Optional<FaultType> lastCrash(Aim aim) {
+    FaultType preferred =
+        switch (aim.answer()) {
+          // Quicker than a power loss; the next snapshot would remove the half record.
+          case TORN_WRITE, SHORT_WRITE -> BuiltInFaultType.KILL;
+          // The kill after the previous call has left the same files, and had its power loss.
+          case KILL_BEFORE -> BuiltInFaultType.STOP;
+          case FAILED_SYNC, NO_SPACE, POWER_LOSS, KILL_AFTER -> BuiltInFaultType.POWER_LOSS;
+        };
+    return Stream.of(preferred, BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL)
+        .filter(type -> targets.isSelectedFor(aim.node(), type))
+        .findFirst();
+  }
+
+  /**
+   * Among the due paths, those go first that need no restart. Then the answers take turns, so that
+   * a short run gives each of them at the busiest call.
+   */
+  private Aim chooseAim() {
+    List<Answer> answers = answers();
+    record Candidate(String node, SeenErrorPath seen) {}
+    List<Candidate> candidates =
+        targets.view().coverage().errorPaths().entrySet().stream()
+            .flatMap(it -> it.getValue().stream().map(seen -> new Candidate(it.getKey(), seen)))
+            .filter(it -> it.seen().occasion() != SeenErrorPath.Occasion.FIRST_START)
+            .filter(it -> answers.contains(it.seen().path().answer()))
+            .filter(it -> targets.isSelectedFor(it.node(), typeOf(it.seen().path().answer())))
+            .toList();
+    Comparator<SeenErrorPath> order =
+        Comparator.comparingInt(SeenErrorPath::turn)
+            .thenComparing(SeenErrorPath::needsRestart)
+            .thenComparingInt(it -> turnsOf(it.path().answer()))
+            .thenComparing(it -> it.path().answer());
+    return steps.nextSeed().shuffle(candidates).stream()
+        .min(Comparator.comparing(Candidate::seen, order))
+        .map(it -> new Aim(it.node(), it.seen().path().answer(), it.seen().needsRestart()))
+        .orElseGet(() -> new Aim(targets.leader(), answers.getLast(), /* needsRestart= */ false));
+  }
+
+  private int turnsOf(Answer answer) {
+    return targets.view().coverage().errorPaths().values().stream()
+        .flatMap(List::stream)
+        .filter(it -> it.path().answer() == answer)
+        .mapToInt(SeenErrorPath::turn)
+        .sum();
+  }
+
+  /** The answers of the selected faults; of the untested ones, if the run still needs some. */
+  private List<Answer> answers() {
+    List<Answer> selected = Stream.of(Answer.values()).filter(this::isSelected).toList();
+    List<Answer> untested =
+        selected.stream().filter(it -> steps.faults().hasUntested(typeOf(it)::equals)).toList();
+    return untested.isEmpty() ? selected : untested;
+  }
+
+  /** A failed sync ends in a power loss, so it needs both faults. */
+  private boolean isSelected(Answer answer) {
+    return steps.faults().hasTypeMatching(typeOf(answer)::equals)
+        && (answer != Answer.FAILED_SYNC
+            || steps.faults().hasTypeMatching(POWER_LOSS_AT_CALL::equals));
+  }
+
+  private static FaultType typeOf(Answer answer) {
+    return BuiltInFaultType.ofCallAction(answer.action());
+  }
+}

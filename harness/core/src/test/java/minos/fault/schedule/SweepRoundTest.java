@@ -1,0 +1,118 @@
+package minos.fault.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath;
+import minos.cluster.ErrorPath.Answer;
+import minos.cluster.SeenErrorPath;
+import minos.cluster.SeenErrorPath.Occasion;
+import minos.fault.Fault;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A round of the sweep")
+class SweepRoundTest {
+  private static final String FAULTS = "crash-at-call,power-loss-at-call,error-at-call,power-loss";
+
+  @Test
+  void restarts_a_single_server_twice() {
+    assertEquals(
+        Set.of("error-at-call leader, restart, power-loss leader, start"),
+        rounds(FAULTS, view(1, "n1", path(Answer.NO_SPACE, 0, 0))));
+  }
+
+  @Test
+  void cuts_off_the_other_holder_before_the_struck_replica_returns() {
+    assertEquals(
+        Set.of(
+            "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
+                + " stop-partition"),
+        rounds(FAULTS + ",partition", view(3, "n2", path(Answer.FAILED_SYNC, 0, 0))));
+  }
+
+  @Test
+  void lets_a_replica_write_behind_a_torn_record_while_the_third_node_still_lags() {
+    assertEquals(
+        Set.of(
+            "partition follower, power-loss-at-call leader, restart, kill leader, partition"
+                + " follower, start, stop-partition, stop-partition"),
+        rounds(FAULTS + ",partition,kill", view(3, "n1", path(Answer.TORN_WRITE, 0, 0))));
+  }
+
+  @Test
+  void gives_each_answer_once_before_it_repeats_one() {
+    List<SeenErrorPath> paths =
+        new ArrayList<>(Stream.of(Answer.values()).map(it -> path(it, 0, 0)).toList());
+    List<Answer> given = new ArrayList<>();
+    for (int round = 0; round < Answer.values().length; round++) {
+      Answer answer = Answer.of(firstFault(FAULTS, paths)).orElseThrow();
+      given.add(answer);
+      paths.set(answer.ordinal(), path(answer, 1, 0));
+      paths.add(new SeenErrorPath(new ErrorPath("other", answer), Occasion.REPEATEDLY, 0, 0));
+    }
+
+    assertEquals(List.of(Answer.values()), given);
+  }
+
+  @Test
+  void restarts_the_server_for_a_call_that_it_has_missed_and_gives_up_after_the_second_miss() {
+    SeenErrorPath tried = path(Answer.FAILED_SYNC, 1, 0);
+
+    assertEquals(
+        "restart; before 'x'; hold 0 ms; fail",
+        firstFault(FAULTS, List.of(tried, path(Answer.NO_SPACE, 0, 1))).withKind("x").label());
+    assertEquals(
+        CallPoint.Action.FAILED_SYNC,
+        firstFault(FAULTS, List.of(tried, path(Answer.NO_SPACE, 0, 2))).action());
+  }
+
+  @Test
+  void fails_no_sync_unless_it_may_cut_the_power() {
+    List<SeenErrorPath> paths =
+        List.of(path(Answer.FAILED_SYNC, 0, 0), path(Answer.NO_SPACE, 5, 0));
+
+    assertEquals(CallPoint.Action.FAIL, firstFault("error-at-call", paths).action());
+  }
+
+  private static SeenErrorPath path(Answer answer, int hits, int misses) {
+    return new SeenErrorPath(new ErrorPath("a call", answer), Occasion.REPEATEDLY, hits, misses);
+  }
+
+  private static StoreView view(int nodes, String node, SeenErrorPath... paths) {
+    StoreView plain = RoundSamples.view(nodes, Map.of(), /* failoverNanos= */ 1);
+    return new StoreView(
+        plain.roles(),
+        plain.leader(),
+        plain.events(),
+        plain.activeFaults(),
+        plain.failoverNanos(),
+        new StoreView.TestCoverage(
+            List.of(), OpeningCoverage.NONE, Map.of(), Set.of(), Map.of(node, List.of(paths))),
+        plain.bounds());
+  }
+
+  private static Stream<List<RoundStep>> draw(String faults, StoreView view) {
+    return RoundSamples.draw(
+        faults, view, (targets, steps) -> new SweepRound(targets, steps).draw());
+  }
+
+  private static Set<String> rounds(String faults, StoreView view) {
+    return draw(faults, view)
+        .map(steps -> RoundSamples.describeSteps(steps, view))
+        .collect(Collectors.toSet());
+  }
+
+  private static CallPoint firstFault(String faults, List<SeenErrorPath> paths) {
+    StoreView view = view(1, "n1", paths.toArray(SeenErrorPath[]::new));
+    var inject = (RoundStep.Inject) draw(faults, view).findFirst().orElseThrow().getFirst();
+    var fault = (Fault.Resolved) inject.faultFactory().apply(view, 1L);
+    return fault.value().callPoints().findFirst().orElseThrow();
+  }
+}
