@@ -142,6 +142,17 @@ class SabotagedDiskTest extends DiskContract {
   }
 
   @Test
+  void takes_the_rest_of_a_page_when_it_is_full() throws IOException {
+    Disk.File file = disk.open("a");
+    file.write(0, bytes("a".repeat(4090)));
+    disk.execute("full");
+
+    assertThrows(IOException.class, () -> file.write(4090, bytes("0123456789")));
+
+    assertEquals(4096, file.size());
+  }
+
+  @Test
   void fails_one_fsync_when_it_is_broken() throws IOException {
     Disk.File file = disk.open("a");
     disk.execute("fail");

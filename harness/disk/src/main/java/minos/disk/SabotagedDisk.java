@@ -22,6 +22,8 @@ public final class SabotagedDisk extends ForwardingDisk {
   /** The message of a failed fsync on Linux. */
   private static final String IO_ERROR_MESSAGE = "Input/output error";
 
+  private static final long PAGE_BYTES = 4096;
+
   private final DiskQuota quota = new DiskQuota();
   private final String kind;
   private final Function<String, FileRole> roleOfFile;
@@ -202,10 +204,20 @@ public final class SabotagedDisk extends ForwardingDisk {
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
       if (!quota.tryGrow(name, position + bytes.remaining())) {
+        writeFirstPage(position, bytes);
         throw recordFailure("No space left on device");
       }
       super.write(position, bytes);
       crashIfArmed(DiskCrashPoint.ofWrite(roleOfFile.apply(name)));
+    }
+
+    /** Linux copies a write page by page, so a full disk may have taken the first part. */
+    private void writeFirstPage(long position, ByteBuffer bytes) throws IOException {
+      int toEndOfPage = (int) Math.floorMod(-position, PAGE_BYTES);
+      if (toEndOfPage > 0 && toEndOfPage < bytes.remaining()) {
+        super.write(position, bytes.slice(bytes.position(), toEndOfPage));
+        quota.recordOpen(name, size());
+      }
     }
 
     @Override

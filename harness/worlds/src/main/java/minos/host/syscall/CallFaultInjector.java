@@ -106,14 +106,14 @@ public final class CallFaultInjector implements SystemCalls {
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
       case FAIL, SHORT_WRITE, FAILED_SYNC -> {
         keepCallBlocked(trap, point);
-        failCall(trap, point.action());
+        answerCall(trap, point.action());
         waitFor(serverStart, CALL_TIMEOUT);
       }
       case KILL, POWER_LOSS, TORN_WRITE -> {
         try {
           keepCallBlocked(trap, point);
           if (point.action() == CallPoint.Action.TORN_WRITE) {
-            tearWrite(trap);
+            answerCall(trap, point.action());
           }
           crashServer(point);
         } finally {
@@ -125,32 +125,17 @@ public final class CallFaultInjector implements SystemCalls {
     }
   }
 
-  private void failCall(CallTrap trap, CallPoint.Action action) throws FaultNotInjected {
+  private void answerCall(CallTrap trap, CallPoint.Action action) throws FaultNotInjected {
     synchronized (supervisor) {
       try {
         if (trap.heldCall().isPresent()) {
-          trap.heldCall().get().fail(action);
+          trap.heldCall().get().answer(action);
         }
         supervisor.removeTrap(trap, /* answer= */ any -> {});
       } catch (IOException e) {
         supervisor.removeTrap(trap, CallTrap::release);
-        throw new FaultNotInjected(node.name() + ": cannot fail its call: " + e.getMessage(), e);
+        throw new FaultNotInjected(node.name() + ": cannot answer its call: " + e.getMessage(), e);
       }
-    }
-  }
-
-  private void tearWrite(CallTrap trap) throws FaultNotInjected {
-    try {
-      Optional<Supervisor.TornWrite> torn;
-      synchronized (supervisor) {
-        torn = trap.heldCall().isPresent() ? trap.heldCall().get().tear() : Optional.empty();
-      }
-      node.kill();
-      if (torn.isPresent()) {
-        supervisor.writeBack(torn.get());
-      }
-    } catch (IOException e) {
-      throw new FaultNotInjected(node.name() + ": cannot tear its write: " + e.getMessage(), e);
     }
   }
 

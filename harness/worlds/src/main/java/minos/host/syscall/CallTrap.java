@@ -82,13 +82,8 @@ final class CallTrap {
       return false;
     }
 
-    /** Answers the call with an error. */
-    default void fail(CallPoint.Action action) throws IOException {}
-
-    /** The part of the call that a torn write keeps. */
-    default Optional<Supervisor.TornWrite> tear() throws IOException {
-      return Optional.empty();
-    }
+    /** Fails the call, or makes a part of it. */
+    default void answer(CallPoint.Action action) throws IOException {}
   }
 
   CallTrap(CallPoint target, SyscallStatistics statistics, SeenPoints points) {

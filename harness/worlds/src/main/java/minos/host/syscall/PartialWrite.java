@@ -63,9 +63,7 @@ record PartialWrite(
 
   /** Writes this part, and returns its length to the caller. */
   void complete() throws IOException {
-    try (Prepared part = prepare()) {
-      part.write();
-    }
+    write(/* reachesDisk= */ false);
     if (movesOffset) {
       Optional<Long> unused =
           call.withOwnDescriptor(it -> Libc.lseek(it, position + bytes, SEEK_SET));
@@ -73,30 +71,18 @@ record PartialWrite(
     call.returnCount(bytes);
   }
 
-  /** Takes the data and the file from the caller, which may then be killed. */
-  Prepared prepare() throws IOException {
+  /** Writes this part in the caller's place. */
+  void write(boolean reachesDisk) throws IOException {
     ByteArrayOutputStream data = new ByteArrayOutputStream();
     long[] buffers = call.writtenBuffers();
     for (int at = 0; at < buffers.length && data.size() < bytes; at += 2) {
       data.write(call.readAt(buffers[at], (int) Math.min(buffers[at + 1], bytes - data.size())));
     }
-    FileChannel file = FileChannel.open(whole.secondPath(), StandardOpenOption.WRITE);
-    return new Prepared(file, file.size(), position, ByteBuffer.wrap(data.toByteArray()));
-  }
-
-  /** A partial write that no longer needs its caller. */
-  record Prepared(FileChannel file, long fileSize, long position, ByteBuffer data)
-      implements AutoCloseable {
-    /** Writes nothing if another thread has meanwhile appended, perhaps at the same position. */
-    void write() throws IOException {
-      if (file.size() == fileSize) {
-        int unused = file.write(data, position);
+    try (FileChannel file = FileChannel.open(whole.secondPath(), StandardOpenOption.WRITE)) {
+      int unused = file.write(ByteBuffer.wrap(data.toByteArray()), position);
+      if (reachesDisk) {
+        file.force(/* metaData= */ false);
       }
-    }
-
-    @Override
-    public void close() throws IOException {
-      file.close();
     }
   }
 }

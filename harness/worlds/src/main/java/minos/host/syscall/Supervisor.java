@@ -48,6 +48,9 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** The file that a short write has filled; its next write or sync fails. */
   private Optional<Path> fullFile = Optional.empty();
 
+  /** After a torn write, no call is answered: another thread could append behind its first part. */
+  private boolean awaitsPowerLoss;
+
   /**
    * Creates the supervisor of a server that has not started yet.
    *
@@ -97,6 +100,7 @@ public abstract sealed class Supervisor implements AutoCloseable
     lastCallByFilePattern.clear();
     points.beforeStart();
     fullFile = Optional.empty();
+    awaitsPowerLoss = false;
     listener = Optional.of(new CallListener(socket, this::receive));
   }
 
@@ -133,6 +137,9 @@ public abstract sealed class Supervisor implements AutoCloseable
    */
   synchronized void answerUnlessTrapped(
       CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
+    if (awaitsPowerLoss && fileCall.isPresent()) {
+      return;
+    }
     Optional<String> kind = fileCall.flatMap(decoded -> recordCall(call, decoded));
     if (fileCall.filter(this::needsSpaceInFullFile).isPresent()) {
       fullFile = Optional.empty();
@@ -191,12 +198,20 @@ public abstract sealed class Supervisor implements AutoCloseable
     }
 
     @Override
-    public void fail(Action action) throws IOException {
+    public void answer(Action action) throws IOException {
       // Another thread may have moved the end of the file since the call was chosen.
       Optional<PartialWrite> part =
-          action == Action.SHORT_WRITE ? PartialWrite.of(call, fileCall) : Optional.empty();
+          action.cutsWrite() ? PartialWrite.of(call, fileCall) : Optional.empty();
       if (part.isPresent()) {
         recordWrite(call, part.get().asCall());
+      }
+      if (action == Action.TORN_WRITE) {
+        awaitsPowerLoss = true;
+        if (part.isPresent()) {
+          part.get().write(/* reachesDisk= */ true);
+          onCachedSync(fileCall.file());
+        }
+      } else if (part.isPresent()) {
         fullFile = Optional.of(fileCall.file());
         part.get().complete();
       } else if (action == Action.FAILED_SYNC) {
@@ -206,28 +221,6 @@ public abstract sealed class Supervisor implements AutoCloseable
         call.completeWith(ENOSPC);
       }
     }
-
-    @Override
-    public Optional<TornWrite> tear() throws IOException {
-      Optional<PartialWrite> part = PartialWrite.of(call, fileCall);
-      if (part.isEmpty()) {
-        return Optional.empty();
-      }
-      recordWrite(call, part.get().asCall());
-      return Optional.of(new TornWrite(fileCall.file(), part.get().prepare()));
-    }
-  }
-
-  /** The part of a write that reaches the disk before the power fails. */
-  record TornWrite(Path file, PartialWrite.Prepared part) {}
-
-  /** Makes a torn write durable. The server must be dead, or it could append behind that. */
-  synchronized void writeBack(TornWrite torn) throws IOException {
-    try (PartialWrite.Prepared part = torn.part()) {
-      part.write();
-      part.file().force(/* metaData= */ false);
-    }
-    onCachedSync(torn.file());
   }
 
   /** Counts a call and returns its kind; empty if faults never target this call. */

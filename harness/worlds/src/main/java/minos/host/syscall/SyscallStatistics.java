@@ -21,11 +21,17 @@ import minos.cluster.SystemCalls;
 public final class SyscallStatistics {
   private static final String UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}";
   private static final String RANDOM_SUFFIX_AFTER_TMP = "(?<=tmp)\\w{6,}";
+
+  /** Of mkstemp(3): six letters and digits, which in a chosen name would be of one case. */
+  private static final String RANDOM_SUFFIX =
+      "(?<=[._-])(?=\\p{Alnum}+\\p{Upper}|\\p{Upper}\\p{Alnum}*\\d)(?=\\p{Alnum}*[a-z\\d])\\p{Alnum}{6}$";
+
   private static final String HEX_OR_DECIMAL_NUMBER = "[0-9a-f]{8,}|\\d+";
 
   /** The parts of a file name that vary. */
   private static final Pattern VARIABLE_PART =
-      Pattern.compile(UUID + "|" + RANDOM_SUFFIX_AFTER_TMP + "|" + HEX_OR_DECIMAL_NUMBER);
+      Pattern.compile(
+          String.join("|", UUID, RANDOM_SUFFIX_AFTER_TMP, RANDOM_SUFFIX, HEX_OR_DECIMAL_NUMBER));
 
   /**
    * Once there are this many patterns (random file names can cause that), new names map to {@code

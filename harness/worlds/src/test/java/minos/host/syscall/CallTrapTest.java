@@ -173,6 +173,17 @@ class CallTrapTest {
   }
 
   @Test
+  void sees_one_kind_of_call_on_temporary_files_but_keeps_chosen_names() {
+    SyscallStatistics kinds = new SyscallStatistics();
+
+    assertEquals(
+        List.of("write conf.*", "write conf.*", "write conf.BACKUP", "write conf.Backup"),
+        Stream.of("conf.7KbCUd", "conf.qCzaTx", "conf.BACKUP", "conf.Backup")
+            .map(name -> kinds.recordCall("write", Path.of(name), new HashMap<>(), false))
+            .toList());
+  }
+
+  @Test
   void matches_a_uuid_as_older_scripts_have_recorded_it() {
     CallPoint recorded =
         CallPoint.parse("before 'write *-bf*-*d*-a*dd-*/data'; hold 0 ms; kill").orElseThrow();
