@@ -307,8 +307,8 @@ final class UnsyncedFile {
       long synced = Math.min(syncedBytes, size);
       long keptBytes = choices.chooseKeptBytes(synced, size);
       long newSize = Math.clamp(explicitLength, keptBytes, size);
-      long lostBytes = failedPages.restore(content);
-      lostBytes += pages.restore(file, content, synced, choices::drawIsLost);
+      long lostBytes = pages.restore(file, content, synced, choices::drawIsLost);
+      lostBytes += failedPages.restore(content); // last: a copy of such a page never was on disk
       if (keptBytes < size) {
         long zeroedBytes =
             DiskPages.countBytesWithoutTrailingZeros(file, content, keptBytes, newSize);

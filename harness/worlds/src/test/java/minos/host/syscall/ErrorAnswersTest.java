@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import minos.cluster.CallPoint;
@@ -69,6 +70,7 @@ class ErrorAnswersTest {
       String calls, String results, String content) throws Exception {
     try (ProcessSupervisor supervisor = supervisor()) {
       assertEquals(results, strike(supervisor, "0", FAILED_SYNC, calls));
+      supervisor.stallSyncs(Instant.EPOCH); // copies the readable pages, as before each power loss
       WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
 
       assertEquals(content, SupervisedScripts.tree(data).get("a"));
