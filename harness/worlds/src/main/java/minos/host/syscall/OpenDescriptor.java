@@ -12,6 +12,7 @@ import minos.host.unsynced.UnsyncedData;
 /** The position and the flags of the file descriptor that a system call uses. */
 record OpenDescriptor(long position, long flags) {
   private static final int O_APPEND = 0x400;
+  private static final int O_DIRECT = SystemCall.IS_ARM ? 0x10000 : 0x4000;
   private static final int RWF_DSYNC_OR_SYNC = 6;
   private static final int RWF_APPEND = 0x10;
   private static final int FIRST_LINES_BYTES = 64;
@@ -44,6 +45,10 @@ record OpenDescriptor(long position, long flags) {
 
   boolean isWritable() {
     return (flags & FileCall.O_ACCMODE) != 0;
+  }
+
+  boolean bypassesPageCache() {
+    return (flags & O_DIRECT) != 0;
   }
 
   boolean isSynchronous() {

@@ -120,7 +120,8 @@ final class WatchedData {
   }
 
   void recordFailedSync(CallListener.Call call, FileCall sync) throws IOException {
-    if (sync.effect() == SystemCall.Effect.FSYNC) {
+    // Direct writes are in the cache of the device, which the next sync flushes.
+    if (sync.effect() == SystemCall.Effect.FSYNC && !OpenDescriptor.of(call).bypassesPageCache()) {
       failedSync = Optional.of(Sync.of(call, sync));
       unsynced.failSync(sync.secondPath());
     }
