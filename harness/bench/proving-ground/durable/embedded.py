@@ -1,9 +1,10 @@
 """Registers in an embedded database, behind HTTP.
 
 embedded.py ADDRESS PORT PATH sqlite JOURNAL_MODE SYNCHRONOUS
-embedded.py ADDRESS PORT PATH lmdb|leveldb on|off
+embedded.py ADDRESS PORT PATH lmdb|leveldb|rocksdb on|off
 """
 
+import ctypes
 import os
 import sqlite3
 import sys
@@ -82,7 +83,50 @@ class LevelDb:
             os._exit(1)
 
 
-ENGINES: dict[str, Callable[..., Database]] = {"sqlite": Sqlite, "lmdb": Lmdb, "leveldb": LevelDb}
+class RocksDb:
+    """Uses the C interface. The server goes on after an error, since RocksDB then refuses writes by itself."""
+
+    def __init__(self, path: str, sync: str) -> None:
+        self.library = ctypes.CDLL("librocksdb.so")
+        options = self.call("options_create")
+        self.call("options_set_create_if_missing", options, 1)
+        self.call("options_set_write_buffer_size", options, ctypes.c_size_t(4 << 20))
+        self.db = self.checked("open", options, path.encode())
+        self.reading = self.call("readoptions_create")
+        self.writing = self.call("writeoptions_create")
+        self.call("writeoptions_set_sync", self.writing, sync == "on")
+
+    def get(self, key: bytes) -> bytes:
+        length = ctypes.c_size_t()
+        found = self.checked("get", self.db, self.reading, *self.sized(key), ctypes.byref(length))
+        value = ctypes.string_at(found, length.value) if found else b""
+        self.call("free", found)
+        return value
+
+    def put(self, key: bytes, value: bytes) -> None:
+        self.checked("put", self.db, self.writing, *self.sized(key), *self.sized(value))
+
+    def delete(self, key: bytes) -> None:
+        self.checked("delete", self.db, self.writing, *self.sized(key))
+
+    @staticmethod
+    def sized(data: bytes) -> tuple[bytes, ctypes.c_size_t]:
+        return data, ctypes.c_size_t(len(data))
+
+    def call(self, name: str, *arguments: object) -> ctypes.c_void_p:
+        function = self.library["rocksdb_" + name]
+        function.restype = ctypes.c_void_p
+        return ctypes.c_void_p(function(*arguments))
+
+    def checked(self, name: str, *arguments: object) -> ctypes.c_void_p:
+        error = ctypes.c_char_p()
+        result = self.call(name, *arguments, ctypes.byref(error))
+        if error.value:
+            raise OSError(error.value.decode())
+        return result
+
+
+ENGINES: dict[str, Callable[..., Database]] = {"sqlite": Sqlite, "lmdb": Lmdb, "leveldb": LevelDb, "rocksdb": RocksDb}
 
 address, port, location, engine, *settings = sys.argv[1:]
 database = ENGINES[engine](location, *settings)
