@@ -15,22 +15,12 @@ import picocli.CommandLine.Command;
  * annotations, since picocli needs 0.2 s to load.
  */
 final class CommandOverview {
+  /** Those of the README, in the order in which a user needs them. */
+  private static final List<String> MAIN_COMMANDS =
+      List.of("init", "run", "suite", "shrink", "replay");
+
   private static final List<String> STORE_COMMANDS =
-      List.of(
-          "init",
-          "try",
-          "run",
-          "suite",
-          "results",
-          "serve",
-          "replay",
-          "shrink",
-          "merge",
-          "trace",
-          "maelstrom",
-          "clean",
-          "doctor",
-          "list");
+      List.of("try", "results", "serve", "merge", "trace", "maelstrom", "clean", "doctor", "list");
   private static final List<String> HISTORY_COMMANDS = List.of("check", "convert");
 
   /** Commands for self-tests and teaching; the overview only names them. */
@@ -53,6 +43,7 @@ final class CommandOverview {
         .filter(annotation -> annotation != null && !annotation.hidden())
         .forEach(annotation -> summaries.put(annotation.name(), summary(annotation)));
     List<String> extensionNames = new ArrayList<>(summaries.keySet());
+    extensionNames.removeAll(MAIN_COMMANDS);
     extensionNames.removeAll(STORE_COMMANDS);
     extensionNames.removeAll(HISTORY_COMMANDS);
     extensionNames.removeAll(MINOR_COMMANDS);
@@ -63,7 +54,8 @@ final class CommandOverview {
       -h, --help      Show this help message and exit.
       -V, --version   Print version information and exit.
 
-    Test a store:
+    From your store to a confirmed fix:
+    %sAlso for testing a store:
     %sCheck a recorded history:
     %s%s
     More (see minos COMMAND --help):
@@ -76,6 +68,7 @@ final class CommandOverview {
     Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed.
     """
         .formatted(
+            lines(MAIN_COMMANDS, summaries),
             lines(STORE_COMMANDS, summaries),
             lines(HISTORY_COMMANDS, summaries),
             extensionNames.isEmpty() ? "" : "From extensions:\n" + lines(extensionNames, summaries),

@@ -37,7 +37,7 @@ class HelpTest {
     assertTrue(
         lines.containsAll(
             List.of(
-                "Test a store:",
+                "From your store to a confirmed fix:",
                 "Check a recorded history:",
                 "  bench, hunt, self-test, generate-completion")),
         result.out());

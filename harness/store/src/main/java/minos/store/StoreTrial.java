@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,7 @@ import minos.store.parse.StoreDescriptionParser;
 import minos.store.world.StoreWorld;
 import minos.text.MinosCommandName;
 import minos.time.RealTime;
+import minos.time.Time;
 import minos.untested.NotTestedText;
 
 /**
@@ -74,6 +76,13 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
     void onStarted(String node, String command, String address);
 
     void onStep(Step step);
+
+    /**
+     * Called when a fault has been healed, or has failed.
+     *
+     * @param problem what went wrong, and on a second line what to change
+     */
+    void onFault(String fault, Optional<String> problem);
 
     /**
      * Called at the end if an answer was not as expected.
@@ -188,7 +197,7 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
   }
 
   /**
-   * Starts the cluster and tries all operations.
+   * Starts the cluster, and tries all operations, a restart and a partition.
    *
    * @param world see {@link #chooseWorld}
    * @param hosts see {@link Deployment#hosts}
@@ -203,19 +212,28 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
     }
   }
 
-  private Setup setup(World world, int nodes, List<String> hosts) {
+  private Setup setup(World world, int nodes, List<String> hosts, Listener listener) {
     Deployment deployment =
         new Deployment(
                 DESCRIBED_STORE_SYSTEM, world, nodes, /* flaws= */ List.of(), /* image= */ "")
             .running(List.of(store.source().file()))
             .on(hosts);
     return new Setup(
-        "try-" + ProcessHandle.current().pid(), deployment, /* seed= */ 1, workload.orElse(""));
+        "try-" + ProcessHandle.current().pid(),
+        deployment,
+        /* seed= */ 1,
+        workload.orElse(""),
+        StoreTrialFaults.capabilitiesIn(world, store, nodes),
+        /* watched= */ false,
+        /* keep= */ false,
+        /* logs= */ Optional.empty(),
+        listener,
+        /* settings= */ Map.of());
   }
 
   private boolean tryAll(World world, int nodes, List<String> hosts, Listener listener)
       throws ClusterFailed {
-    Setup setup = setup(world, nodes, hosts).telling(listener);
+    Setup setup = setup(world, nodes, hosts, listener);
     List<StoreTrialStep> steps = StoreTrialStep.stepsFor(new StoreWorkloads(store), workload);
     // Creating the checker of a custom workload tries its model on a few operations.
     Workload.Options minimal =
@@ -227,15 +245,11 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
         .forEach(line -> listener.at(line, /* progress= */ ""));
     new StoreWorkloads(store).unsafeReasons().forEach(why -> listener.notice("not tried: " + why));
     AtomicReference<ClusterPlaceholders> placeholdersRef = new AtomicReference<>();
+    Time time = new RealTime();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =
         DescribedClusterStarter.start(
-            store,
-            /* runsClientPrograms= */ false,
-            keys,
-            setup,
-            new RealTime(),
-            placeholdersRef::set)) {
+            store, /* runsClientPrograms= */ false, keys, setup, time, placeholdersRef::set)) {
       ClusterPlaceholders placeholders = placeholdersRef.get();
       cluster
           .roles()
@@ -250,6 +264,8 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
       // The probe is a write to a separate key, retried until some node accepts it.
       Optional<StoreTrialStep> probeWrite = StoreTrialStep.probeWrite(steps);
+      probeWrite.ifPresent(
+          it -> listener.at("waiting for the first successful " + it.op().f(), /* progress= */ ""));
       Optional<String> servingNode =
           probeWrite.isEmpty()
               ? Optional.empty()
@@ -261,16 +277,27 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
       if (asExpected && wroteProbeKey && store.hasPeers()) {
         asExpected = sender.isReplicated(clientNodes);
       }
+      boolean hasFailedFault = false;
+      if (asExpected && servingNode.isPresent() && cluster.deaths().isEmpty()) {
+        hasFailedFault =
+            !new StoreTrialFaults(
+                    store,
+                    cluster,
+                    time,
+                    listener,
+                    () -> sender.findServingNode(clientNodes, probeWrite.orElseThrow()).isPresent())
+                .tryAll(setup.needs());
+      }
       cluster.removeOwnData().ifPresent(line -> listener.at(line, /* progress= */ ""));
       List<String> unexpectedExits = new ArrayList<>(cluster.deaths());
-      if (!unexpectedExits.isEmpty()) {
+      if (!unexpectedExits.isEmpty() && !hasFailedFault) {
         throw new ClusterFailed(unexpectedExits.getFirst());
       }
       if (!asExpected) {
         String lastOutput = cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords();
         listener.onServerLog(targetNode, Masker.maskOutput(lastOutput));
       }
-      return asExpected;
+      return asExpected && !hasFailedFault;
     }
   }
 

@@ -34,7 +34,6 @@ record StoreTrialSender(
    * @return the node that accepted it; empty if none did in time
    */
   Optional<String> findServingNode(List<String> nodes, StoreTrialStep probe) throws ClusterFailed {
-    listener.at("waiting for the first successful " + probe.op().f(), /* progress= */ "");
     List<String> serving = new ArrayList<>();
     boolean isAccepted =
         Polling.untilWithLongPauses(

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import minos.cli.Console;
 import minos.cluster.StoreChoices;
 import minos.cluster.World;
@@ -108,7 +109,7 @@ class TryCommandTest {
 
     assertEquals(2, code, out::toString);
     assertTrue(
-        out.toString().matches("(?s).*\nn1: .*ValueError: no field \"value\".*\n\nSome answers .*"),
+        out.toString().matches("(?s).*\nn1: .*ValueError: no field \"value\".*\n\nSome steps .*"),
         out::toString);
   }
 
@@ -143,6 +144,37 @@ class TryCommandTest {
   }
 
   @Test
+  void restarts_a_node_and_cuts_it_off() {
+    assertEquals(0, run(PROGRAMS.resolve("store.yaml"), "--nodes", "3"), out::toString);
+    assertTrue(
+        out.toString()
+            .contains(
+                """
+                kill n1, and start it again
+                  the store serves again
+
+                cut n1 off, and heal that
+                  the store serves again
+                """),
+        out::toString);
+  }
+
+  @Test
+  void names_the_line_of_a_command_that_works_only_once() throws Exception {
+    String store = Files.readString(PROGRAMS.resolve("store.yaml"));
+    Files.writeString(
+        folder.resolve("once.sh"), "mkdir $1/db || exit 3; shift; exec python3 \"$@\"");
+    Path file = folder.resolve("store.yaml");
+    Files.writeString(
+        file, store.replace("python3 store.py", "sh once.sh {data} " + PROGRAMS + "/store.py"));
+
+    assertEquals(2, run(file, "--nodes", "1"), out::toString);
+    assertTrue(
+        out.toString().matches("(?s).*WRONG .*code 3.*store.yaml:\\d+: the command must also .*"),
+        out::toString);
+  }
+
+  @Test
   void starts_servers_with_commands_of_their_own_in_turn() throws Exception {
     Path file =
         Files.writeString(
@@ -167,6 +199,9 @@ class TryCommandTest {
 
           @Override
           public void onStep(StoreTrial.Step step) {}
+
+          @Override
+          public void onFault(String fault, Optional<String> problem) {}
 
           @Override
           public void onServerLog(String node, String output) {}

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Starts the cluster that a run would start, waits for its first success, carries out each"
           + " operation, and shows the request, the answer, and how Minos interprets the answer."
-          + " The exit code is 2 if an interpreted answer differs from what an initially empty"
-          + " store should return.",
+          + " On this machine, it then restarts one node and cuts it off. The exit code is 2 if an interpreted answer differs from what an initially empty"
+          + " store should return, or if the store does not serve again.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -85,7 +85,7 @@ public final class TryCommand implements Callable<Integer> {
         trial.run(world, nodeCount, HostsOption.forNodes(options, world, nodeCount), new Printer());
     console.say("");
     if (!asExpected) {
-      console.say("Some answers were not understood as expected: correct " + file + ".");
+      console.say("Some steps did not go as expected: correct " + file + ".");
       return ExitCode.UNKNOWN;
     }
     console.say(
@@ -139,6 +139,16 @@ public final class TryCommand implements Callable<Integer> {
       if (!step.problem().isEmpty()) {
         console.say("  WRONG       " + step.problem());
       }
+    }
+
+    @Override
+    public void onFault(String fault, Optional<String> problem) {
+      console.say("");
+      console.say(fault);
+      console.say(
+          problem
+              .map(it -> "  WRONG       " + it.replace("\n", "\n" + " ".repeat(LABEL_WIDTH)))
+              .orElse("  the store serves again"));
     }
 
     @Override
