@@ -24,8 +24,8 @@ import minos.untested.NotTested;
 /**
  * The result of one run of a case.
  *
- * @param isFaultUnavailable whether the error is that a fault cannot be injected into the running
- *     servers, for example because their clocks cannot be changed
+ * @param isFaultUnavailable whether the error is that the running servers cannot take this test,
+ *     for example because their clocks cannot be changed, or because one needs its peers
  * @param reasons sentences, the most important first; a valid run has at most a note on its planted
  *     bug
  * @param command the command that repeats the run, if recorded
@@ -153,6 +153,8 @@ public record CaseRunResult(
    * @param wasUnavailable whether the store served too little, and only the store can be the cause
    * @param countedRounds see {@link minos.results.FinishedRun#countedRounds}; empty in reports
    *     before version 0.7.0
+   * @param errorPaths what the run adds to the table of the earlier runs of its suite, as {@link
+   *     minos.cluster.ErrorPathTable#labels}; whole tables would make a night's report huge
    */
   public record Metrics(
       long ok,
@@ -165,7 +167,8 @@ public record CaseRunResult(
       @JsonProperty("reached") @JsonInclude(NON_EMPTY) Map<String, Integer> situations,
       @JsonInclude(NON_EMPTY) List<String> tested,
       @JsonProperty("storeUnavailable") @JsonInclude(NON_DEFAULT) boolean wasUnavailable,
-      @JsonProperty("rounds") Optional<Integer> countedRounds) {
+      @JsonProperty("rounds") Optional<Integer> countedRounds,
+      @JsonInclude(NON_EMPTY) Map<String, Map<String, String>> errorPaths) {
     static final Metrics NONE =
         new Metrics(
             0,
@@ -178,7 +181,8 @@ public record CaseRunResult(
             Map.of(),
             List.of(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            Map.of());
 
     @JsonProperty
     public long ops() {

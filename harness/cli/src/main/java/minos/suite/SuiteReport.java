@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.cluster.ErrorPathTable;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;
@@ -214,6 +215,24 @@ public record SuiteReport(
     }
     lines.values().removeIf(List::isEmpty);
     return lines;
+  }
+
+  /** The error paths of all runs of a store. */
+  public ErrorPathTable errorPathsOf(String store) {
+    return cases.stream()
+        .filter(each -> each.testCase().store().equals(store))
+        .flatMap(each -> each.attempts().stream())
+        .filter(run -> !run.metrics().errorPaths().isEmpty())
+        .map(run -> ErrorPathTable.ofLabels(run.metrics().errorPaths()))
+        .reduce(ErrorPathTable.EMPTY, ErrorPathTable::plus);
+  }
+
+  /** The error paths of each store that has any. */
+  public Map<String, ErrorPathTable> errorPaths() {
+    Map<String, ErrorPathTable> tables = new TreeMap<>();
+    stores().forEach(store -> tables.put(store, errorPathsOf(store)));
+    tables.values().removeIf(it -> it.states().isEmpty());
+    return tables;
   }
 
   /** The cases that did not run, for whatever reason. */

@@ -70,7 +70,8 @@ public final class SampleCases {
             Map.of("led-after-diff", 2),
             List.of("crashes"),
             false,
-            Optional.empty()),
+            Optional.empty(),
+            Map.of()),
         List.of());
   }
 

@@ -78,7 +78,8 @@ class SuiteGapsTest {
             Map.of(),
             List.of(subject),
             false,
-            Optional.empty()),
+            Optional.empty(),
+            Map.of()),
         run.notTested());
   }
 

@@ -42,15 +42,21 @@ public record ErrorPathTable(SortedMap<ErrorPath, State> states) {
     return new ErrorPathTable(merged);
   }
 
-  private static State later(State one, State other) {
-    return Collections.max(List.of(one, other));
+  /** The part of this table that would change the other one. */
+  public ErrorPathTable newBeside(ErrorPathTable known) {
+    SortedMap<ErrorPath, State> news = new TreeMap<>(known.plus(this).states);
+    news.entrySet().removeAll(known.states.entrySet());
+    return new ErrorPathTable(news);
   }
 
-  public List<ErrorPath> paths(State state) {
-    return states.entrySet().stream()
-        .filter(it -> it.getValue() == state)
-        .map(Map.Entry::getKey)
-        .toList();
+  public ErrorPathTable only(State state) {
+    SortedMap<ErrorPath, State> part = new TreeMap<>(states);
+    part.values().removeIf(it -> it != state);
+    return new ErrorPathTable(part);
+  }
+
+  private static State later(State one, State other) {
+    return Collections.max(List.of(one, other));
   }
 
   /** The stored form: for each point, the label of each answer and of its state. */
@@ -63,11 +69,27 @@ public record ErrorPathTable(SortedMap<ErrorPath, State> states) {
     return byPoint;
   }
 
+  /** Reads {@link #labels}; leaves out what a later version may have added. */
+  public static ErrorPathTable ofLabels(Map<String, Map<String, String>> labels) {
+    SortedMap<ErrorPath, State> states = new TreeMap<>();
+    labels.forEach((point, byAnswer) -> {
+      for (ErrorPath.Answer answer : ErrorPath.Answer.values()) {
+        Labelled.find(State.values(), byAnswer.getOrDefault(answer.label(), ""))
+            .ifPresent(state -> states.put(new ErrorPath(point, answer), state));
+      }
+    });
+    return new ErrorPathTable(states);
+  }
+
   /** Such as {@code 61 of 78, and 4 not reached}. */
   public String summary() {
-    int tried = paths(State.TRIED).size();
-    int notReached = paths(State.NOT_REACHED).size();
-    return "%d of %d".formatted(tried, tried + paths(State.UNTRIED).size())
+    int tried = count(State.TRIED);
+    int notReached = count(State.NOT_REACHED);
+    return "%d of %d".formatted(tried, tried + count(State.UNTRIED))
         + (notReached == 0 ? "" : ", and " + notReached + " not reached");
+  }
+
+  private int count(State state) {
+    return Collections.frequency(states.values(), state);
   }
 }

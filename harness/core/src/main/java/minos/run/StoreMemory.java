@@ -9,6 +9,7 @@ import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.ErrorPath;
 import minos.cluster.ErrorPathCounts;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
@@ -31,6 +32,7 @@ public final class StoreMemory {
 
   private final ErrorPathCounts errorPaths = new ErrorPathCounts();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
+  private ErrorPathTable errorPathTable = ErrorPathTable.EMPTY;
   private volatile boolean refusesMarks;
 
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
@@ -58,6 +60,13 @@ public final class StoreMemory {
   /** How often the runs have aimed at each error path. */
   public ErrorPathCounts errorPaths() {
     return errorPaths;
+  }
+
+  /** Adds the error paths of a run, and returns the part that no earlier run had. */
+  public synchronized ErrorPathTable addToTable(ErrorPathTable ofRun) {
+    ErrorPathTable news = ofRun.newBeside(errorPathTable);
+    errorPathTable = errorPathTable.plus(news);
+    return news;
   }
 
   /** Counts a situation: a cluster state that only several faults in the right order reach. */

@@ -31,6 +31,7 @@ import minos.report.run.RunReport;
 import minos.report.run.ViolationCircumstances;
 import minos.report.statistics.Percentiles;
 import minos.results.FinishedRun;
+import minos.run.StoreMemory;
 import minos.run.trust.CrashFindings;
 import minos.suite.CaseRunResult;
 import minos.suite.finding.Occurrence;
@@ -49,6 +50,12 @@ public final class CaseRunResultFactory {
    */
   public static CaseRunResult of(
       RunReport report, String store, Path resultsFolder, long wallNanos) {
+    return of(report, store, resultsFolder, wallNanos, new StoreMemory());
+  }
+
+  /** Likewise, for one of several runs that share a memory. */
+  public static CaseRunResult of(
+      RunReport report, String store, Path resultsFolder, long wallNanos, StoreMemory memory) {
     FinishedRun finished = report.finished();
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().storeFailure();
@@ -69,7 +76,7 @@ public final class CaseRunResultFactory {
         SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
-        metrics(report, finished.faults()),
+        metrics(report, finished.faults(), memory),
         finished.coverage().notTested());
   }
 
@@ -260,7 +267,8 @@ public final class CaseRunResultFactory {
         faultsWithTarget.stream().filter(FaultRecord::healed).count());
   }
 
-  private static CaseRunResult.Metrics metrics(RunReport report, List<FaultRecord> faults) {
+  private static CaseRunResult.Metrics metrics(
+      RunReport report, List<FaultRecord> faults, StoreMemory memory) {
     Map<String, Long> slowestRecoveryMillisByFamily = new TreeMap<>();
     for (FaultPeriod period : report.faultPeriods()) {
       report
@@ -291,7 +299,8 @@ public final class CaseRunResultFactory {
         situations,
         List.copyOf(report.finished().coverage().tested()),
         wasUnavailable(report.finished()),
-        Optional.of(report.finished().countedRounds()));
+        Optional.of(report.finished().countedRounds()),
+        memory.addToTable(report.finished().coverage().background().errorPaths()).labels());
   }
 
   /**

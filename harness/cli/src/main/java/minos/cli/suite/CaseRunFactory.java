@@ -98,6 +98,7 @@ final class CaseRunFactory {
       boolean endsEarly = run.endsAtViolation() && !testCase.isSimulated();
       return new LocalCaseRun(
           endsEarly ? request.with(request.test().with(RunOptions.FAIL_FAST, true)) : request,
+          testCase.isOptional(),
           memory,
           parser.repeatCommandBuilder(),
           started);

@@ -1,6 +1,7 @@
 package minos.cli.suite;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.options.ShortRepeatCommand;
@@ -19,6 +20,7 @@ import minos.run.series.Job;
 import minos.run.series.Neighbourhood;
 import minos.suite.CaseRunResult;
 import minos.time.RealTime;
+import minos.time.WallClock;
 
 /** Runs a case in this process. */
 final class LocalCaseRun implements Job<CaseRunResult, Exception> {
@@ -26,6 +28,10 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
   private final Path results;
   private final SystemUnderTest system;
   private final ShortRepeatCommand repeatCommands;
+  private final StoreMemory memory;
+
+  /** Whether this tries a store of several nodes as one, which it need not support. */
+  private final boolean isOptionalSingleNode;
 
   private final AtomicBoolean wasStopped = new AtomicBoolean();
 
@@ -33,12 +39,19 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
 
   LocalCaseRun(
       RunRequest request,
+      boolean isOptional,
       StoreMemory memory,
       ShortRepeatCommand repeatCommands,
       StartedRuns.Entry started) {
     this.results = request.resultsFolder();
     this.repeatCommands = repeatCommands;
     this.system = request.system();
+    this.memory = memory;
+    this.isOptionalSingleNode =
+        isOptional
+            && request.test().deployment().nodes() == 1
+            && system.hasPeers()
+            && system.definedNodes().isEmpty();
 
     RunListener startupListener =
         new RunListener() {
@@ -70,14 +83,29 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
               RunReportWriter.writeInSeries(finished),
               system.storeName(),
               results,
-              clock.nanos() - startNanos);
+              clock.nanos() - startNanos,
+              memory);
+      boolean hasServed = finished.coverage().total().changes() > 0;
+      if (isOptionalSingleNode && !hasServed && result.ending() != CaseRunResult.Ending.INVALID) {
+        return needsPeers("acknowledged no write", startNanos);
+      }
       // Shorten the repeat command only for failed cases; the others never print it.
       return result.ending() == CaseRunResult.Ending.VALID
           ? result
           : result.withCommand(repeatCommands.forRun(finished));
     } catch (ClusterFailed | RuntimeException e) {
-      return CaseRunResultFactory.of(e, system, clock.nanos() - startNanos);
+      return isOptionalSingleNode && e instanceof ClusterFailed
+          ? needsPeers("did not start", startNanos)
+          : CaseRunResultFactory.of(e, system, clock.nanos() - startNanos);
     }
+  }
+
+  private CaseRunResult needsPeers(String symptom, long startNanos) {
+    return CaseRunResult.error(
+        /* isFaultUnavailable= */ true,
+        WallClock.now(),
+        "as a single node, %s %s".formatted(system.storeName(), symptom),
+        Duration.ofNanos(clock.nanos() - startNanos));
   }
 
   /** The second call also stops the check. */

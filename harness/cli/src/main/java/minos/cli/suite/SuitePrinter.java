@@ -132,6 +132,10 @@ final class SuitePrinter {
     SkippedCases.abbreviate(SkippedCases.of(report), SKIP_LINES_MAX)
         .forEach(group -> console.say(Paint.harmless(group.describe())));
     report
+        .errorPaths()
+        .forEach((store, table) ->
+            console.say("error paths of %s: %s".formatted(Paint.harmless(store), table.summary())));
+    report
         .notTested()
         .forEach((store, entries) ->
             TerminalReport.notTested(

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cli.BadArguments;
+import minos.cluster.ErrorPath;
+import minos.cluster.ErrorPathTable;
 import minos.fault.Situation;
 import minos.results.FileAccessException;
 import minos.results.StartedRuns;
@@ -67,16 +69,19 @@ final class SuiteRuns
    * Runs cases until no more can start.
    *
    * @param earlier the attempts from before an interruption
-   * @param nights tells which situations earlier nights have reached, so that runs aim at the
-   *     rarest
+   * @param nights tells which situations and error paths earlier nights have reached, so that runs
+   *     aim at the rarest
    * @return a report of each case, in order
    */
   List<CaseReport> run(List<AttemptJson.Line> earlier, FindingMemory nights) throws Exception {
     for (PassedRuns night : nights.passedRuns()) {
+      StoreMemory memory = runner.memoryOf(night.store());
       for (Situation situation : Situation.values()) {
-        runner
-            .memoryOf(night.store())
-            .addSituation(situation, night.countsBySituation().getOrDefault(situation.label(), 0));
+        memory.addSituation(
+            situation, night.countsBySituation().getOrDefault(situation.label(), 0));
+      }
+      for (ErrorPath tried : ErrorPathTable.ofLabels(night.errorPaths()).states().keySet()) {
+        memory.errorPaths().addHits(tried, 1);
       }
     }
     elapsedBeforeResume = earlier.isEmpty() ? Duration.ZERO : earlier.getLast().elapsed();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minos.cluster.ErrorPathTable;
 import minos.fault.FaultGroups;
 
 /**
@@ -18,13 +19,15 @@ import minos.fault.FaultGroups;
  *     it or a stronger one; a power loss also counts as a kill
  * @param countsBySituation how often the runs reached each {@link minos.fault.Situation}, by its
  *     label
+ * @param errorPaths those that any run of that night has tried, as {@link ErrorPathTable#labels}
  */
 public record PassedRuns(
     @JsonUnwrapped Night night,
     String store,
     @JsonProperty("passed") int total,
     @JsonProperty("passedWith") Map<String, Integer> countsByFaultGroup,
-    @JsonProperty("reached") @JsonInclude(NON_EMPTY) Map<String, Integer> countsBySituation) {
+    @JsonProperty("reached") @JsonInclude(NON_EMPTY) Map<String, Integer> countsBySituation,
+    @JsonInclude(NON_EMPTY) Map<String, Map<String, String>> errorPaths) {
 
   /**
    * Counts the valid runs of a night.
@@ -39,11 +42,23 @@ public record PassedRuns(
           .distinct()
           .forEach(group -> counts.merge(group, 1, Integer::sum));
     }
-    return new PassedRuns(night, store, runs.size(), counts, /* countsBySituation= */ Map.of());
+    return new PassedRuns(
+        night,
+        store,
+        runs.size(),
+        counts,
+        /* countsBySituation= */ Map.of(),
+        /* errorPaths= */ Map.of());
   }
 
-  public PassedRuns withSituations(Map<String, Integer> counts) {
-    return new PassedRuns(night, store, total, countsByFaultGroup, counts);
+  public PassedRuns withReached(Map<String, Integer> counts, ErrorPathTable table) {
+    return new PassedRuns(
+        night,
+        store,
+        total,
+        countsByFaultGroup,
+        counts,
+        table.only(ErrorPathTable.State.TRIED).labels());
   }
 
   /** The lowest run count among these fault groups; the number of all runs for an empty list. */

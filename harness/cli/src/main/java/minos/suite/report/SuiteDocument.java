@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.outcome.Finding;
 import minos.outcome.StoreFailure;
+import minos.report.ErrorPathRows;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.FaultCounts;
@@ -97,6 +98,14 @@ public record SuiteDocument(
         .forEach((store, gaps) ->
             sections.add(new Items("Not tested in any case of " + store, Items.Kind.PLAIN, gaps)));
     sections.add(new Section.Table("All tests", TEST_COLUMNS, testRows()));
+    report
+        .errorPaths()
+        .forEach((store, table) ->
+            sections.add(
+                new Section.Table(
+                    "Error paths of %s: %s".formatted(store, table.summary()),
+                    ErrorPathRows.headings(),
+                    ErrorPathRows.of(table))));
     sections.add(
         new Items(
             report.skippedCases().size() + " not run",

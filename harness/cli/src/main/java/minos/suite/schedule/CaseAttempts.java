@@ -95,6 +95,9 @@ final class CaseAttempts {
     if (testCase.replay().isPresent()) {
       return shouldReplayAgain(testCase, attempts(index));
     }
+    if (testCase.isOptional() && last.isFaultUnavailable()) {
+      return false;
+    }
     // An accepted failure leads to a run with fewer faults, which is no retry.
     long tries =
         attempts(index).stream()

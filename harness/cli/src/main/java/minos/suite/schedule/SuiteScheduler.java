@@ -3,6 +3,7 @@ package minos.suite.schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,10 @@ public final class SuiteScheduler {
 
   private final List<ScheduledRun> active = new ArrayList<>();
   private final Map<Integer, CaseReport> reports = new TreeMap<>();
+
+  /** Why a test cannot run, if one of its seeds has shown that; see {@link #testOf}. */
+  private final Map<List<String>, String> obstaclesByTest = new HashMap<>();
+
   private final List<SuiteEffect> effects = new ArrayList<>();
   private Duration elapsed = Duration.ZERO;
   private int expiredGracePeriods;
@@ -115,7 +120,9 @@ public final class SuiteScheduler {
     while (position < pending.size() && stopReason == null && !shouldFailFast()) {
       int index = pending.get(position);
       SuiteCase testCase = caseAt(index);
-      Optional<String> obstacle = host.whyUnavailable(testCase);
+      Optional<String> obstacle =
+          host.whyUnavailable(testCase)
+              .or(() -> Optional.ofNullable(obstaclesByTest.get(testOf(testCase))));
       if (isBeingReplaced(index)) {
         position++;
       } else if (obstacle.isPresent()) {
@@ -129,6 +136,11 @@ public final class SuiteScheduler {
         return;
       }
     }
+  }
+
+  /** What cases have in common that differ only in their seeds. */
+  private static List<String> testOf(SuiteCase testCase) {
+    return List.of(testCase.storeAndWorkloadId(), testCase.nameWithoutSeeds());
   }
 
   private boolean hasTimeFor(SuiteCase testCase) {
@@ -226,6 +238,9 @@ public final class SuiteScheduler {
               finish(other, CaseReport.unavailable(caseAt(other), LongerRuns.REPLACED_REASON)));
     }
     attempts.add(index, attempt);
+    if (attempt.isFaultUnavailable() && caseAt(index).isOptional()) {
+      obstaclesByTest.put(testOf(caseAt(index)), attempt.reason());
+    }
     attempts.noteTriggers(index, run.effectiveCase(), attempt);
     times.add(run.effectiveCase(), attempt);
     effects.add(new SuiteEffect.Save(new AttemptJson.Line(index, elapsed, attempt)));

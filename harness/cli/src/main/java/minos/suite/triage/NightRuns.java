@@ -103,6 +103,6 @@ final class NightRuns {
         run.situations().forEach((label, count) -> situations.merge(label, count, Integer::sum)));
     return PassedRuns.of(
             report.night(), store, valid.stream().map(CaseRunResult.Metrics::faultGroups).toList())
-        .withSituations(situations);
+        .withReached(situations, report.errorPathsOf(store));
   }
 }

@@ -93,7 +93,8 @@ class BaselineComparisonTest {
                 Map.of(),
                 List.of(),
                 false,
-                Optional.empty()),
+                Optional.empty(),
+                Map.of()),
             List.of());
     return SampleCases.suite(
         IntStream.rangeClosed(1, runs)
