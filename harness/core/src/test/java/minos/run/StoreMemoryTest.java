@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.check.Validity;
+import minos.cluster.ErrorPathTable;
 import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultRecord;
@@ -88,6 +89,23 @@ class StoreMemoryTest {
 
   private void addPassedRun(List<FaultRecord> faults) {
     memory.addOpeningCoverage(minos.run.Test.of(OPTIONS), faults, Validity.VALID);
+  }
+
+  @Test
+  void gives_each_run_a_part_of_the_error_paths_from_which_the_whole_table_follows() {
+    ErrorPathTable first = table(Map.of("no-space", "tried", "kill-after", "untried"));
+    ErrorPathTable second =
+        table(Map.of("no-space", "untried", "kill-after", "untried", "power-loss", "tried"));
+
+    ErrorPathTable firstPart = memory.addToTable(first);
+    ErrorPathTable secondPart = memory.addToTable(second);
+
+    assertEquals(Map.of("write wal", Map.of("power-loss", "tried")), secondPart.labels());
+    assertEquals("2 of 3", secondPart.plus(firstPart).summary());
+  }
+
+  private static ErrorPathTable table(Map<String, String> statesByAnswer) {
+    return ErrorPathTable.ofLabels(Map.of("write wal", statesByAnswer));
   }
 
   private OpeningCoverage opening(RunDescription options) {

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.CaseStatus;
 import minos.suite.RequiredCases;
@@ -65,6 +66,21 @@ class SuiteSchedulerTest extends SchedulerFixture {
             "n.yaml:1"));
 
     assertEnded(CaseStatus.ERROR, CaseStatus.UNAVAILABLE);
+  }
+
+  @Test
+  void skips_the_other_seeds_of_an_optional_test_that_the_servers_could_not_take() {
+    start(optional(real("alone", 1)), optional(real("alone", 2)), optional(real("other", 1)));
+    end(CaseRunResult.error(true, SampleCases.NIGHT, "it needs peers", Duration.ZERO));
+    assertActive(2);
+    end(run());
+
+    assertEnded(CaseStatus.UNAVAILABLE, CaseStatus.UNAVAILABLE, CaseStatus.PASSED);
+  }
+
+  private static SuiteCase optional(SuiteCase it) {
+    return new SuiteCase(
+        it.suite(), it.name(), it.options(), it.expectation(), /* isOptional= */ true, "n.yaml:1");
   }
 
   @Test

@@ -140,12 +140,12 @@ public abstract sealed class Supervisor implements AutoCloseable
     if (awaitsPowerLoss && fileCall.isPresent()) {
       return;
     }
-    Optional<String> kind = fileCall.flatMap(decoded -> recordCall(call, decoded));
     if (fileCall.filter(this::needsSpaceInFullFile).isPresent()) {
       fullFile = Optional.empty();
       call.completeWith(ENOSPC);
       return;
     }
+    Optional<String> kind = fileCall.flatMap(decoded -> recordCall(call, decoded));
     if (trap.isEmpty()) {
       answer.run();
       return;
