@@ -86,7 +86,7 @@ public record RunShrinker(
               : searchBesideAccepted(folder);
       return search.isEmpty()
           ? Optional.empty()
-          : Optional.of(shrink(search.get(), Finding::fingerprint, folder, results));
+          : Optional.of(shrink(search.get(), folder, results));
     }
   }
 
@@ -113,7 +113,6 @@ public record RunShrinker(
         return shrink(
             new TimedSearch(
                 this, bug, isOwn.negate().and(isAccepted), /* isForSuite= */ true, folder),
-            it -> it.symptomClass().fingerprint(),
             folder,
             results);
       }
@@ -162,7 +161,6 @@ public record RunShrinker(
 
   private Result shrink(
       ShrinkSearch search,
-      Function<Finding, String> fingerprint,
       TemporaryResultsFolder folder,
       Path results)
       throws FileAccessException, ClusterFailed {
@@ -195,7 +193,7 @@ public record RunShrinker(
                       .bug()
                       .map(WantedBug::finding)
                       .filter(Finding::hasSpecificSignature)
-                      .map(fingerprint))
+                      .map(it -> it.symptomClass().fingerprint()))
               .with(
                   new Scenario.Measured(
                       smallest.rounds(),

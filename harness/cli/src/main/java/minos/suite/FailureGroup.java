@@ -46,7 +46,7 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
             .map(each -> each.testCase().title())
             .collect(Collectors.joining("; "));
     return Optional.of(
-        "the same symptom in %d more %s: %s%s"
+        "the same finding in %d more %s: %s%s"
             .formatted(
                 others.size(),
                 others.size() == 1 ? "case" : "cases",

@@ -44,7 +44,7 @@ class FailureGroupTest {
                 failed("a", "1"), failed("b", "2"), failed("c", "1"), unknown("d"), unknown("e")));
 
     assertEquals(
-        List.of("the same symptom in 1 more case: c, seed 1", "", "", ""),
+        List.of("the same finding in 1 more case: c, seed 1", "", "", ""),
         groups.stream().map(group -> group.describeOthers().orElse("")).toList());
   }
 

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "Repeats a failed run with fewer operations, faults, nodes and clients and less time, as long"
           + " as it still fails in the same way: with a violation that clients saw or, if there was"
           + " none, a failure inside the nodes. The smallest run that failed is kept with its"
-          + " report.",
+          + " report, and with a scenario that minos replay repeats.",
       "",
       "Runs of programs and containers differ in timing, so several execute at a time, each "
           + "with a line that says what was tried, and the smallest one is repeated to show how "

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes, the first that applies:%n",
     exitCodeList = {
-      "1:violation: a store without a planted flaw was not linearizable",
+      "1:violation: a case that was expected to pass was not linearizable",
       "255:error: Minos or its Docker engine failed, even after retries",
       "2:unknown: something could not be checked, a planted flaw was not caught, or cases that must"
           + " run did not fit into the budget",
