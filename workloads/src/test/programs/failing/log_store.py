@@ -1,6 +1,8 @@
 """log_store.py PORT FOLDER MODE: registers in a synced log. Each mode but 'correct' adds one peculiarity."""
 
+import contextlib
 import ctypes
+import itertools
 import json
 import os
 import signal
@@ -19,7 +21,7 @@ values: dict[str, str] = {}
 
 def recover() -> None:
     log.seek(0)
-    records = [line for line in log if line.endswith("\n")]
+    records = list(itertools.takewhile(lambda line: line.endswith("\n") and "\0" not in line, log))
     log.truncate(sum(map(len, records)))
     os.fsync(log.fileno())
     if mode == "crash-in-recovery" and records:
@@ -36,7 +38,10 @@ def compact() -> None:
 def put(key: str, value: str) -> None:
     values[key] = value[:255] if mode == "cuts-values" else value
     print(json.dumps([key, values[key]]), file=log, flush=True)
-    if mode != "no-sync":
+    if mode == "ignores-failed-sync":
+        with contextlib.suppress(OSError):
+            os.fsync(log.fileno())
+    elif mode != "no-sync":
         os.fsync(log.fileno())
     if mode == "moves-in":
         with open(folder + ".outside", "w") as outside:

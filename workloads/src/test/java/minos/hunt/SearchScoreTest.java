@@ -43,7 +43,7 @@ class SearchScoreTest {
   private static final double CATCHES_MIN = 0.5;
 
   @ParameterizedTest(name = "{0}, {1} store")
-  @CsvSource({"tuned, fast, 33", "tuned, slow, 86", "held-out, fast, 46", "held-out, slow, 78"})
+  @CsvSource({"tuned, fast, 34", "tuned, slow, 82", "held-out, fast, 46", "held-out, slow, 78"})
   void show_flaws_no_later_than_before(String share, String store, double secondsMax)
       throws Exception {
     String row = share + " " + store;

@@ -84,6 +84,21 @@ class FindingsRunTest {
   }
 
   @Test
+  void fails_a_store_that_ignores_a_failed_sync_at_the_first_error_path() throws Exception {
+    try (MinosProcess run =
+        minos(
+            "run",
+            "--program=" + describe("ignores-failed-sync"),
+            "--faults=error-at-call,power-loss-at-call",
+            "--fault-schedule=dense",
+            "--time=20s",
+            "--fail-fast")) {
+      assertEnds(run, 1, "failed sync", "files that were not synced: log");
+      assertTrue(run.json("verdict.json").at("/tested/errorPaths").has("fsync log after write"));
+    }
+  }
+
+  @Test
   void is_unknown_if_its_power_losses_have_to_spare_a_file() throws Exception {
     try (MinosProcess run = run("moves-in", "--faults=power-loss-all")) {
       assertEnds(run, 2, "Not tested: durability", "Minos had to spare");

@@ -107,6 +107,11 @@ public record CallPoint(
     }
   }
 
+  /** See {@link #REPEATED_WRITE}. */
+  public static boolean isRepeatedWrite(String kind) {
+    return kind.startsWith("write ") && kind.endsWith(" after write");
+  }
+
   /** Parses a {@link #label}. */
   public static Optional<CallPoint> parse(String text) {
     Matcher parts = LABEL_PATTERN.matcher(text);

@@ -10,6 +10,9 @@ public record SeenErrorPath(ErrorPath path, Occasion occasion, int hits, int mis
   /** A path is awaited once under load and once after a restart; then others go first. */
   private static final int MISSES_PER_TURN = 2;
 
+  /** Most writes after a write only continue a record, so one hit may well miss a skipped sync. */
+  private static final int HITS_PER_TURN_AFTER_WRITE = 4;
+
   /** When the server has made the call. */
   public enum Occasion {
     /** Before any client, when there was nothing to lose. */
@@ -21,7 +24,12 @@ public record SeenErrorPath(ErrorPath path, Occasion occasion, int hits, int mis
 
   /** The paths with the lowest turn are due. */
   public int turn() {
-    return MISSES_PER_TURN * hits + misses;
+    return MISSES_PER_TURN * (maySkipSync() ? hits / HITS_PER_TURN_AFTER_WRITE : hits) + misses;
+  }
+
+  /** Whether this is the power loss that shows a skipped sync: that between two writes. */
+  public boolean maySkipSync() {
+    return path.answer() == ErrorPath.Answer.POWER_LOSS && CallPoint.isRepeatedWrite(path.point());
   }
 
   /** Whether a restart is the likeliest way to make the server repeat the call. */

@@ -161,7 +161,10 @@ record AimedRound(DenseTargets targets, RoundBuilder steps) {
             (now, type) ->
                 new Fault.Resolved(Fault.onNodes(type, nodes), new FaultValue.Changes(jumps)));
     steps.add(steps.inject(BuiltInFaultType.KILL::equals, nodes));
-    healAfterReads(clockHeal);
+    steps.await(StoreEvent.Kind.WRITE, RoundStep.Purpose.MAJORITY);
+    // Only an overwrite of a key from before the restart can show the bug.
+    steps.add(new RoundStep.RunLoad(/* electionTimes= */ 2));
+    steps.add(clockHeal);
     return steps.finish();
   }
 

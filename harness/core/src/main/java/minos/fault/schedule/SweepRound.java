@@ -91,7 +91,8 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
 
   /**
    * Among the due paths, those go first that need no restart. Then the answers take turns, so that
-   * a short run gives each of them at the busiest call.
+   * a short run gives each of them at the busiest call; after that, skipped syncs are the likeliest
+   * bugs.
    */
   private Aim chooseAim() {
     List<Answer> answers = answers();
@@ -103,9 +104,12 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
             .filter(it -> answers.contains(it.seen().path().answer()))
             .filter(it -> targets.isSelectedFor(it.node(), typeOf(it.seen().path().answer())))
             .toList();
+    boolean haveAllHadATurn =
+        candidates.stream().allMatch(it -> turnsOf(it.seen().path().answer()) > 0);
     Comparator<SeenErrorPath> order =
         Comparator.comparingInt(SeenErrorPath::turn)
             .thenComparing(SeenErrorPath::needsRestart)
+            .thenComparing(it -> !(it.maySkipSync() && haveAllHadATurn))
             .thenComparingInt(it -> turnsOf(it.path().answer()))
             .thenComparing(it -> it.path().answer());
     return steps.nextSeed().shuffle(candidates).stream()

@@ -31,6 +31,9 @@ final class BallastLedger {
   /** Answers may overtake each other, so the store's last change is only among the latest. */
   private static final int LATEST_KEYS = 4;
 
+  /** A busy store acknowledges this many changes before Minos knows that a fault has hit. */
+  private static final int RECENT_KEYS = 32;
+
   private final List<Key> keys = new ArrayList<>();
 
   /** The keys of the latest acknowledged changes, the oldest first. */
@@ -162,12 +165,22 @@ final class BallastLedger {
     change.complete(call);
     if (call.outcome() == Op.Type.OK) {
       latestKeys.addLast(change.key);
-      if (latestKeys.size() > LATEST_KEYS) {
+      if (latestKeys.size() > RECENT_KEYS) {
         latestKeys.removeFirst();
       }
     } else if (call.outcome() == Op.Type.INFO) {
-      latestKeys.forEach(key -> key.isKept = true);
+      latestKeys.reversed().stream().limit(LATEST_KEYS).forEach(key -> key.isKept = true);
     }
+  }
+
+  /** Ends all changes of the keys that were changed just now or are being changed; returns them. */
+  List<Key> keepRecent() {
+    List<Key> recent =
+        Stream.concat(keys.stream().filter(key -> !key.mayBeRead()), latestKeys.reversed().stream())
+            .distinct()
+            .toList();
+    recent.forEach(key -> key.isKept = true);
+    return recent;
   }
 
   /** Checks a read against the key's possible values; empty if it matches. */

@@ -1,7 +1,9 @@
 package minos.run.ballast;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,6 +54,8 @@ public final class BallastLoad implements AutoCloseable {
   private final List<UnrecordedClient> clients = new ArrayList<>();
   private final List<UnrecordedClient> writers = new ArrayList<>();
   private final List<BallastViolation> violations = new ArrayList<>();
+  private final Deque<BallastLedger.Key> keysToRead = new ArrayDeque<>();
+  private List<BallastLedger.Key> keysAtDiskError = List.of();
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
   private Seed seed;
@@ -157,8 +161,18 @@ public final class BallastLoad implements AutoCloseable {
     }
   }
 
+  /**
+   * A server that ignores an error loses just that one change, and no answer tells which. So the
+   * recent keys stay as they are, and are read first after the restart.
+   */
+  public void onDiskError() {
+    keysAtDiskError = ledger.keepRecent();
+  }
+
   /** Starts a burst of reads at every node, since some nodes have just come back. */
   public void onHealed() {
+    keysToRead.addAll(keysAtDiskError);
+    keysAtDiskError = List.of();
     readers.values().forEach(Reader::startBurst);
   }
 
@@ -283,6 +297,9 @@ public final class BallastLoad implements AutoCloseable {
 
   /** Half of the reads go to the newest keys, which are the most likely to be lost in a fault. */
   private Optional<BallastLedger.Key> drawKey() {
+    if (!keysToRead.isEmpty()) {
+      return Optional.of(keysToRead.removeFirst()).filter(BallastLedger.Key::mayBeRead);
+    }
     List<BallastLedger.Key> keys = ledger.keys();
     seed = seed.next();
     boolean isFromNewest = seed.child("latest").flip();

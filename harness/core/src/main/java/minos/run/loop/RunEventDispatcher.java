@@ -7,6 +7,7 @@ import minos.cluster.Cluster;
 import minos.cluster.Node;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
+import minos.fault.BuiltInFaultType;
 import minos.fault.FaultRecord;
 import minos.fault.Situation;
 import minos.fault.schedule.FaultScript;
@@ -118,11 +119,18 @@ final class RunEventDispatcher {
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
     ballast.ifPresent(load -> reportCutOffLeader(faults, load));
+    if (!faults.isEmpty() && isActiveDiskError(faults.getLast())) {
+      ballast.ifPresent(BallastLoad::onDiskError);
+    }
     if (reactsToStore) {
       situations.onFaultsChanged(faults, recorder.nanosSinceStart());
       lastFaultChangeNanos = recorder.nanosSinceStart();
       markSteady(NO_NODE);
     }
+  }
+
+  private static boolean isActiveDiskError(FaultRecord fault) {
+    return fault.fault().type() == BuiltInFaultType.ERROR_AT_CALL && !fault.healed();
   }
 
   private void reportCutOffLeader(List<FaultRecord> faults, BallastLoad load) {

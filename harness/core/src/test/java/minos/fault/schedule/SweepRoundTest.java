@@ -54,7 +54,7 @@ class SweepRoundTest {
     for (int round = 0; round < Answer.values().length; round++) {
       Answer answer = Answer.of(firstFault(FAULTS, paths)).orElseThrow();
       given.add(answer);
-      paths.set(answer.ordinal(), path(answer, 1, 0));
+      paths.set(paths.indexOf(path(answer, 0, 0)), path(answer, 1, 0));
       paths.add(new SeenErrorPath(new ErrorPath("other", answer), Occasion.REPEATEDLY, 0, 0));
     }
 

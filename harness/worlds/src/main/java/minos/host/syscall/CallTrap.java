@@ -139,10 +139,12 @@ final class CallTrap {
   }
 
   private boolean suits(String kind, Call call) {
+    boolean comesAgain = statistics.callCount(kind) >= FREQUENT_CALLS || duePoints.awaitsBusiest();
+    // What a busy server wrote before the trap was set counts as synced; see DecodedCallCache.
+    boolean losesNothing =
+        target.action() == CallPoint.Action.POWER_LOSS && callCount == 1 && !targetsNthCall();
     boolean awaitsWorseCall =
-        isChoosy
-            && statistics.callCount(kind) >= FREQUENT_CALLS
-            && call.isHarmless(target.action());
+        isChoosy && comesAgain && (losesNothing || call.isHarmless(target.action()));
     return !awaitsWorseCall && call.allows(target.action());
   }
 
@@ -151,7 +153,7 @@ final class CallTrap {
       return kind.startsWith("write ");
     }
     if (target.kind().equals(CallPoint.REPEATED_WRITE)) {
-      return kind.startsWith("write ") && kind.endsWith(" after write");
+      return CallPoint.isRepeatedWrite(kind);
     }
     if (targetsNthCall()) {
       return target.kind().equals(CallPoint.NUMBERED_KIND_PREFIX + callCount);

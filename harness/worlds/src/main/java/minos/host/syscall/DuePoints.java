@@ -51,6 +51,10 @@ final class DuePoints {
             : Optional.of(repeated.get(Math.floorMod(fault.kind().hashCode(), repeated.size())));
   }
 
+  boolean awaitsBusiest() {
+    return awaitsBusiest;
+  }
+
   boolean contains(String point) {
     if (answer.isEmpty()) {
       return stallPoint.map(point::equals).orElse(true);

@@ -103,8 +103,17 @@ class CallTrapTest {
 
     assertEquals(BUSY, strike(points, "kill", RARE, BUSY), "the busiest point comes first");
     assertEquals(RARE, strike(points, "kill", BUSY, BUSY, RARE));
-    assertEquals(BUSY, strike(points, "power loss", BUSY, RARE), "another answer");
-    assertEquals("unlink old", strike(points, "power loss", BUSY, "unlink old"), "a new point");
+    assertEquals(BUSY, strike(points, "fail", BUSY, RARE), "another answer");
+    assertEquals("create new", strike(points, "fail", BUSY, "create new"), "a new point");
+  }
+
+  @Test
+  void that_cuts_the_power_lets_the_first_call_of_a_busy_server_pass() {
+    SeenPoints points = pointsSeenTwice(new ErrorPathCounts(), BUSY);
+    CallTrap trap = new CallTrap(open("power loss"), new SyscallStatistics(), points);
+
+    assertFalse(trap.tryHold(1, Optional.of(BUSY), "wal", () -> {}));
+    assertTrue(trap.tryHold(1, Optional.of(BUSY), "wal", () -> {}));
   }
 
   @Test
