@@ -1,27 +1,24 @@
 package minos.app.bench;
 
 import static minos.app.bench.BenchHistories.displayName;
-import static minos.app.bench.BenchHistories.multiKeyShape;
-import static minos.app.bench.BenchHistories.name;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import minos.app.bench.WideBenchmark.Row;
+import minos.app.bench.WideBenchmark.Timing;
+import minos.app.bench.stores.SubjectTable;
 import minos.check.Budget;
 import minos.check.Checker;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
-import minos.check.hard.CrashedWritesGenerator;
-import minos.check.hard.HardHistoryGenerator;
 import minos.check.hard.HardTransactionGenerator;
-import minos.check.hard.HistoryShape;
-import minos.check.hard.HistoryShape.Kind;
 import minos.check.linear.Linearizability;
-import minos.check.weaker.SequentialConsistency;
 import minos.cli.BadArguments;
 import minos.cli.Console;
 import minos.cli.ExitCode;
@@ -30,23 +27,26 @@ import minos.history.format.MalformedHistoryException;
 import minos.history.read.HistoryReader;
 import minos.local.Folders;
 import minos.model.CasRegister;
-import minos.model.Register;
 import minos.time.CpuTime;
 import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code minos bench check}: measures how fast hard histories are checked with one thread. */
+/** {@code minos bench check}: measures how fast every model and check is with one thread. */
 @Command(
     name = "check",
     description =
-        "Checks hard histories, generated from one seed, with one thread: the first time in this"
-            + " process, and the best of several. Then checks them online.",
+        "Times every model, level and check on one thread: small and large histories, unique and"
+            + " repeated values, with and without timeouts and a wrong result. Prints the worst"
+            + " rows first. Then checks some histories online.",
     mixinStandardHelpOptions = true)
 final class CheckBenchCommand implements Callable<Integer> {
 
-  private static final int ROUNDS = 5;
+  private static final int DEFAULT_OPS = 10_000;
+  private static final int PEER_OPS = 1_000_000;
+  private static final int MIN_OPS = 100;
+  private static final int ELLE_ROUNDS = 5;
   private static final int TRANSACTION_CLIENTS = 20;
   private static final long SEED = 1;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -63,17 +63,16 @@ final class CheckBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--ops",
-      defaultValue = "1000000",
-      description = "Number of operations in the longest histories (default: ${DEFAULT-VALUE}).")
-  private int ops = 1_000_000;
+      description =
+          "Number of operations in the large histories (default: 10000; with --peer, 1000000).")
+  private @Nullable Integer ops;
 
   @Option(
       names = "--seeds",
-      defaultValue = "20",
+      defaultValue = "1",
       description =
-          "Number of register histories with repeated values; the slowest is"
-              + " reported (default: ${DEFAULT-VALUE}).")
-  private int seeds = 20;
+          "Number of histories for each row; the worst is reported (default: ${DEFAULT-VALUE}).")
+  private int seeds = 1;
 
   @Option(
       names = "--peer",
@@ -99,147 +98,71 @@ final class CheckBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, BadArguments {
     if (peerCommand != null) {
-      new PeerBenchmark(out.console(), peerCommand).measure(ops);
+      new PeerBenchmark(out.console(), peerCommand).measure(ops == null ? PEER_OPS : ops);
       return ExitCode.VALID;
+    }
+    int operations = ops == null ? DEFAULT_OPS : ops;
+    if (operations < MIN_OPS || seeds < 1) {
+      throw new BadArguments(
+          "--ops must be at least %d, and --seeds at least 1".formatted(MIN_OPS));
     }
     Runtime runtime = Runtime.getRuntime();
     out.printLine(
-        "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in"
-            + " this process, and for the best of several",
-        runtime.maxMemory() >> 20, runtime.availableProcessors());
+        "heap limit %,d MB, %d processors; milliseconds of processor time, at most %,d for a check",
+        runtime.maxMemory() >> 20,
+        runtime.availableProcessors(),
+        WideBenchmark.timeLimit(operations).toMillis());
     if (logFolder != null) {
       measureLogs(logFolder);
     }
-    for (CrashedWritesGenerator.Kind kind : CrashedWritesGenerator.Kind.values()) {
-      for (int crashCount : new int[] {24, 1000}) {
-        Columns history =
-            Columns.of(CrashedWritesGenerator.of(crashCount, kind, /* isValid= */ false));
-        String name = "writes of crashed clients: " + crashCount + " " + displayName(kind.name());
-        measure(name, Linearizability.ofRecorded(new Register()), history);
-      }
-    }
-    for (HistoryShape shape : shapes()) {
-      Linearizability checker = Linearizability.ofRecorded(shape.kind().model());
-      measure(name(shape), checker, HardHistoryGenerator.generate(shape));
-    }
-    measureSequentialConsistency();
-    measureTransactions();
-    new RepeatedValueBenchmark(out).measure(seeds);
-    new OnlineCheckBenchmark(out).measure(ops);
-
-    return ExitCode.VALID;
-  }
-
-  private List<HistoryShape> shapes() {
-    int mediumOps = Math.min(ops, 100_000);
-    int smallOps = Math.min(ops, 10_000);
-
-    List<HistoryShape> shapes = new ArrayList<>();
-    // Each shape takes the kind of object, the number of operations and the number of clients.
-    shapes.add(multiKeyShape(Kind.REGISTER, ops, 5));
-    shapes.add(multiKeyShape(Kind.REGISTER, ops, 20));
-    shapes.add(multiKeyShape(Kind.REGISTER, ops, 20).withDistinctValues(5));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01));
-    shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).withFalsifiedResult());
-    for (int processes : new int[] {5, 20, 100}) {
-      HistoryShape fewValues =
-          HistoryShape.of(Kind.REGISTER, smallOps, processes).withDistinctValues(5);
-      shapes.add(fewValues);
-      shapes.add(fewValues.withCrashRate(0.01));
-      shapes.add(HistoryShape.of(Kind.REGISTER, mediumOps, processes).withDistinctValues(5));
-    }
-    HistoryShape repeating = HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5);
-    for (double crashRate : new double[] {0, 0.001, 0.01}) {
-      shapes.add(repeating.withCrashRate(crashRate).withFalsifiedResult());
-    }
-    shapes.add(HistoryShape.of(Kind.LONG_QUEUE, ops, 20));
-    shapes.add(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01));
-    shapes.add(HistoryShape.of(Kind.SET, ops, 20));
-    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).withCrashRate(0.01));
-    shapes.add(HistoryShape.of(Kind.GROWING_SET, smallOps, 20).withFalsifiedResult());
-    for (Kind kind : List.of(Kind.STACK, Kind.PRIORITY_QUEUE, Kind.LOCK, Kind.SET, Kind.MAP)) {
-      HistoryShape plain = HistoryShape.of(kind, mediumOps, 10);
-      shapes.addAll(List.of(plain, plain.withCrashRate(0.01), plain.withFalsifiedResult()));
-    }
-
-    shapes.add(multiKeyShape(Kind.GROWING_TEXT, mediumOps, 10));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 10));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps / 10, 10).withFalsifiedResult());
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, 300), 50));
-    shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 500));
-    shapes.add(HistoryShape.of(Kind.TEXT, smallOps, 50));
-    return shapes;
-  }
-
-  private void measureSequentialConsistency() {
-    HistoryShape valid = HistoryShape.of(Kind.REGISTER, Math.min(ops, 10_000), /* processes= */ 10);
-    for (HistoryShape shape : List.of(valid, valid.withFalsifiedResult())) {
-      measure(
-          "sequential: " + name(shape),
-          new SequentialConsistency(shape.kind().model()),
-          HardHistoryGenerator.generate(shape));
-    }
-  }
-
-  private void measureTransactions() throws IOException {
-    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
-      measureTransactions(kind, Math.min(ops, 100_000), /* hasStaleReads= */ false);
-      measureTransactions(kind, Math.min(ops, 100_000), /* hasStaleReads= */ true);
-      if (ops > 100_000) {
-        measureTransactions(kind, Math.min(ops, 1_000_000), /* hasStaleReads= */ false);
-      }
-    }
-    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
-      Columns history =
-          HardTransactionGenerator.withLostUpdates(kind, ops, TRANSACTION_CLIENTS, SEED);
-      for (String level : List.of("read-atomic", "causal")) {
-        measure(
-            "%s, %,d transactions that lose updates, %s"
-                .formatted(displayName(kind.name()), ops, level),
-            new IsolationChecker(Isolation.named(level).orElseThrow()),
-            history);
-      }
-    }
-  }
-
-  /**
-   * Measures the check of one transaction history.
-   *
-   * @param hasStaleReads whether some transactions read old values, so that the history is not
-   *     valid
-   */
-  private void measureTransactions(
-      HardTransactionGenerator.Kind kind, int count, boolean hasStaleReads) throws IOException {
-    Columns history =
-        HardTransactionGenerator.of(kind, count, TRANSACTION_CLIENTS, hasStaleReads, SEED);
-    String name = "transactions on %s, %,d, 20 clients".formatted(displayName(kind.name()), count);
-    measure(
-        hasStaleReads ? name + ", early reads" : name,
-        new IsolationChecker(Isolation.STRICT_SERIALIZABLE),
-        history);
+    WideBenchmark benchmark = new WideBenchmark(operations, seeds, CpuTime::nanos);
+    List<Row> rows = benchmark.measure(SubjectTable.all());
+    print(rows, operations);
     if (!elleClassPath.isEmpty()) {
-      new ElleBenchmark(elleClassPath, out).measure(kind, history, ROUNDS);
+      compareWithElle(benchmark);
     }
+    new OnlineCheckBenchmark(out).measure(operations);
+    return rows.stream().anyMatch(Row::isFalseAlarm) ? ExitCode.INVALID : ExitCode.VALID;
   }
 
-  private void measure(String name, Checker checker, Columns history) {
-    double firstMillis = 0;
-    double bestMillis = Double.MAX_VALUE;
-    Verdict verdict = Verdict.unknown(name, /* reason= */ ""); // Replaced in the first round.
-    for (int round = 0; round < ROUNDS; round++) {
-      long startNanos = CpuTime.nanos();
-      verdict = checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos));
-      double millis = (CpuTime.nanos() - startNanos) / NANOS_PER_MILLI;
-      if (round == 0) {
-        firstMillis = millis;
-      }
-      bestMillis = Math.min(bestMillis, millis);
-      boolean isTooSlowToRepeat = millis > CHECK_TIME_LIMIT.toMillis() / 4.0;
-      if (isTooSlowToRepeat) {
-        break;
+  private void print(List<Row> rows, int operations) {
+    out.printLine(
+        "%-80s %-8s %,9d %,9d %7s", "history", "verdict", operations / 10, operations, "growth");
+    for (Row row : rows) {
+      out.printLine(
+          "%-80s %-8s %9.1f %9s %7s%s",
+          row.name(),
+          row.last().validity(),
+          row.small().millis(),
+          row.large().map(it -> String.format(Locale.ROOT, "%.1f", it.millis())).orElse("-"),
+          row.isUnknown() ? "-" : Math.round(row.growth()),
+          row.isFalseAlarm() ? "  a correct store was called invalid" : "");
+    }
+    out.printLine(
+        "%d rows: %d unknown, %d with more than %d times the time for ten times the operations",
+        rows.size(),
+        rows.stream().filter(Row::isUnknown).count(),
+        rows.stream().filter(row -> row.growth() > WideBenchmark.GROWTH_GOAL).count(),
+        WideBenchmark.GROWTH_GOAL);
+  }
+
+  private void compareWithElle(WideBenchmark benchmark) throws IOException {
+    Checker checker = new IsolationChecker(Isolation.STRICT_SERIALIZABLE);
+    for (HardTransactionGenerator.Kind kind : HardTransactionGenerator.Kind.values()) {
+      for (boolean hasStaleReads : List.of(false, true)) {
+        Columns history =
+            HardTransactionGenerator.of(
+                kind, benchmark.operations(), TRANSACTION_CLIENTS, hasStaleReads, SEED);
+        Timing timing = benchmark.time(checker, history, CHECK_TIME_LIMIT);
+        out.printLine(
+            "transactions on %s%s: %s, %.1f ms",
+            displayName(kind.name()),
+            hasStaleReads ? ", early reads" : "",
+            timing.validity(),
+            timing.millis());
+        new ElleBenchmark(elleClassPath, out).measure(kind, history, ELLE_ROUNDS);
       }
     }
-    out.printRow(name, verdict.validity(), firstMillis, bestMillis);
   }
 
   /**

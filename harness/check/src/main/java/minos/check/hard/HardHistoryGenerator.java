@@ -3,10 +3,11 @@ package minos.check.hard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
 import minos.history.Op;
@@ -31,14 +32,14 @@ public final class HardHistoryGenerator {
   private static final int FALSIFICATION_START_POINTS = 10;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  private final HistoryShape shape;
+  private final Traffic traffic;
   private final Consumer<Op> sink;
 
   /** How many operations must have been invoked before a result may be falsified. */
   private final long firstFalsifiable;
 
   private final SplittableRandom random;
-  private final List<SimulatedObject> objects = new ArrayList<>();
+  private final List<SimulatedTarget> objects = new ArrayList<>();
   private final PriorityQueue<ScheduledStep> pendingSteps =
       new PriorityQueue<>(
           Comparator.comparingDouble(ScheduledStep::atMillis)
@@ -60,48 +61,70 @@ public final class HardHistoryGenerator {
   private record ScheduledStep(
       double atMillis, long sequence, Stage stage, OpenOperation operation, int object) {}
 
-  private HardHistoryGenerator(HistoryShape shape, Consumer<Op> sink, long firstFalsifiable) {
-    this.shape = shape;
+  private HardHistoryGenerator(
+      Traffic traffic,
+      Function<SplittableRandom, SimulatedTarget> newObject,
+      Consumer<Op> sink,
+      long firstFalsifiable) {
+    this.traffic = traffic;
     this.sink = sink;
     this.firstFalsifiable = firstFalsifiable;
-    random = new SplittableRandom(shape.seed());
-    processByWorker = new int[shape.processes()];
-    for (int key = 0; key < shape.keyCount(); key++) {
-      objects.add(newObject());
+    random = new SplittableRandom(traffic.seed());
+    processByWorker = new int[traffic.processes()];
+    for (int key = 0; key < traffic.keyCount(); key++) {
+      objects.add(newObject.apply(random));
     }
   }
 
   /** Returns the whole history; the same shape gives the same history. */
   public static Columns generate(HistoryShape shape) {
+    return generate(shape.traffic(), random -> newObject(shape, random));
+  }
+
+  /**
+   * Returns a history of other objects than those of a {@link HistoryShape.Kind}.
+   *
+   * @throws IllegalArgumentException if a result is to be falsified, but none can be
+   */
+  public static Columns generate(
+      Traffic traffic, Function<SplittableRandom, SimulatedTarget> newObject) {
     ColumnsBuilder columns = new ColumnsBuilder();
-    streamTo(shape, columns::addOrThrow);
+    streamTo(traffic, newObject, columns::addOrThrow);
     return columns.columns();
   }
 
   /** Streams the history's events to the sink without storing them. */
   public static void streamTo(HistoryShape shape, Consumer<Op> sink) {
-    long firstFalsifiable = shape.isFalsified() ? findFirstFalsifiable(shape) : Long.MAX_VALUE;
-    new HardHistoryGenerator(shape, sink, firstFalsifiable).run();
+    streamTo(shape.traffic(), random -> newObject(shape, random), sink);
+  }
+
+  private static void streamTo(
+      Traffic traffic, Function<SplittableRandom, SimulatedTarget> newObject, Consumer<Op> sink) {
+    long firstFalsifiable =
+        traffic.isFalsified() ? findFirstFalsifiable(traffic, newObject) : Long.MAX_VALUE;
+    new HardHistoryGenerator(traffic, newObject, sink, firstFalsifiable).run();
   }
 
   /**
    * Returns the latest start point (90%, 80%, ... of the operations) after which a result can be
    * falsified.
    */
-  private static long findFirstFalsifiable(HistoryShape shape) {
+  private static long findFirstFalsifiable(
+      Traffic traffic, Function<SplittableRandom, SimulatedTarget> newObject) {
     for (int startPoint = FALSIFICATION_START_POINTS - 1; startPoint >= 0; startPoint--) {
-      long from = (long) shape.operations() * startPoint / FALSIFICATION_START_POINTS;
-      HardHistoryGenerator trial = new HardHistoryGenerator(shape, /* sink= */ op -> {}, from);
+      long from = (long) traffic.operations() * startPoint / FALSIFICATION_START_POINTS;
+      HardHistoryGenerator trial =
+          new HardHistoryGenerator(traffic, newObject, /* sink= */ op -> {}, from);
       trial.run();
       if (trial.hasFalsified) {
         return from;
       }
     }
     throw new IllegalArgumentException(
-        "no operation of " + shape + " can be falsified so that it is certainly wrong");
+        "no operation of " + traffic + " can be falsified so that it is certainly wrong");
   }
 
-  private SimulatedObject newObject() {
+  private static SimulatedTarget newObject(HistoryShape shape, SplittableRandom random) {
     return switch (shape.kind()) {
       case REGISTER -> new SimulatedRegister(shape, random);
       case QUEUE, LONG_QUEUE, STACK, PRIORITY_QUEUE -> new SimulatedQueue(shape, random);
@@ -115,7 +138,7 @@ public final class HardHistoryGenerator {
   }
 
   private void run() {
-    for (int worker = 0; worker < shape.processes(); worker++) {
+    for (int worker = 0; worker < traffic.processes(); worker++) {
       processByWorker[worker] = worker;
       scheduleBegin(exponential(MEAN_ONE_WAY_MILLIS), worker);
     }
@@ -126,6 +149,24 @@ public final class HardHistoryGenerator {
         case END -> end(step);
       }
     }
+    for (int object = 0; object < objects.size(); object++) {
+      runFinalOperation(object);
+    }
+  }
+
+  private void runFinalOperation(int object) {
+    SimulatedTarget store = objects.get(object);
+    Optional<String> name = store.finalOperation();
+    if (name.isEmpty()) {
+      return;
+    }
+    OpenOperation operation =
+        new OpenOperation(/* worker= */ 0, processByWorker[0], /* crashes= */ false, eventCount);
+    operation.f = name.get();
+    double atMillis = lastEventNanos / NANOS_PER_MILLI;
+    streamTo(atMillis, operation, object, Op.Type.INVOKE, /* value= */ null);
+    store.apply(operation);
+    end(new ScheduledStep(atMillis, sequence, Stage.END, operation, object));
   }
 
   /** Only the worker matters here, since {@link #begin} chooses the operation and its object. */
@@ -136,13 +177,13 @@ public final class HardHistoryGenerator {
   }
 
   private void begin(ScheduledStep step) {
-    if (invokedCount == shape.operations()) {
+    if (invokedCount == traffic.operations()) {
       return;
     }
     invokedCount++;
     int worker = step.operation().worker;
-    int object = random.nextInt(shape.keyCount());
-    boolean crashes = shape.crashRate() > 0 && random.nextDouble() < shape.crashRate();
+    int object = random.nextInt(traffic.keyCount());
+    boolean crashes = traffic.crashRate() > 0 && random.nextDouble() < traffic.crashRate();
     OpenOperation operation =
         new OpenOperation(worker, processByWorker[worker], crashes, eventCount);
     objects.get(object).begin(operation);
@@ -166,10 +207,10 @@ public final class HardHistoryGenerator {
 
   private void end(ScheduledStep step) {
     OpenOperation operation = step.operation();
-    SimulatedObject object = objects.get(step.object());
+    SimulatedTarget object = objects.get(step.object());
     if (operation.crashes) {
       // As in Jepsen, the worker continues under a new process number.
-      processByWorker[operation.worker] += shape.processes();
+      processByWorker[operation.worker] += traffic.processes();
       streamTo(step.atMillis(), operation, step.object(), Op.Type.INFO, operation.argument);
     } else {
       if (!hasFalsified && invokedCount >= firstFalsifiable) {
@@ -195,7 +236,7 @@ public final class HardHistoryGenerator {
             operation.f,
             key,
             value,
-            /* extra= */ Map.of()));
+            operation.extra));
   }
 
   private void schedule(double atMillis, Stage stage, OpenOperation operation, int object) {

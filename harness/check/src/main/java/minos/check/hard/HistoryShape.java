@@ -90,6 +90,11 @@ public record HistoryShape(
         /* seed= */ 1);
   }
 
+  Traffic traffic() {
+    return new Traffic(
+        operations, processes, keyCount, crashRate, distinctValues, isFalsified, seed);
+  }
+
   public HistoryShape withKeyCount(int number) {
     return new HistoryShape(
         kind, operations, processes, number, crashRate, distinctValues, isFalsified, seed);

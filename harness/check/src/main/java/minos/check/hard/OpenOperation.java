@@ -1,27 +1,31 @@
 package minos.check.hard;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An operation of a simulated history that has begun but not ended. */
-final class OpenOperation {
+public final class OpenOperation {
   /** The simulated client; as in Jepsen, it gets a new process number after a crash. */
   final int worker;
 
-  final int process;
+  public final int process;
 
   /** Whether its outcome will be unknown. */
-  final boolean crashes;
+  public final boolean crashes;
 
   /** The index of the event at which the operation was invoked. */
   final long invokedAt;
 
-  String f = "";
-  @Nullable Object argument;
-  @Nullable Object result;
-  boolean failed;
+  public String f = "";
+  public @Nullable Object argument;
+  public @Nullable Object result;
+  public boolean failed;
+
+  /** Further fields of its events. */
+  public Map<String, Object> extra = Map.of();
 
   /** A number that the object saves at the invocation, mainly to choose a provably wrong result. */
-  long savedAtInvocation;
+  public long savedAtInvocation;
 
   OpenOperation(int worker, int process, boolean crashes, long invokedAt) {
     this.worker = worker;

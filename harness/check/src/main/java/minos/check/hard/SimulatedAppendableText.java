@@ -18,7 +18,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: get; 5-8: append; 9: put or append
     op.savedAtInvocation = acknowledgedAppends.size();
     if (choice < 5) {
@@ -30,7 +30,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     if (op.argument != null) {
       content = (op.f.equals("put") ? "" : content) + op.argument;
       op.result = op.argument;
@@ -40,7 +40,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.f.equals("append")) {
       acknowledgedAppends.add(String.valueOf(op.argument));
     }
@@ -51,7 +51,7 @@ final class SimulatedAppendableText extends SimulatedObject {
    * a suffix that was never appended.
    */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     if (!op.f.equals("get") || !(op.result instanceof String text)) {
       return false;
     }

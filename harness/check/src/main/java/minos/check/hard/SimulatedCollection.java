@@ -19,7 +19,7 @@ final class SimulatedCollection extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     op.savedAtInvocation = acknowledgedElements.size();
     int operationsPerObject = shape.operations() / shape.keyCount();
     boolean isRead =
@@ -33,7 +33,7 @@ final class SimulatedCollection extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     boolean isAdd = op.argument != null;
     if (isAdd) {
       content.add(op.argument);
@@ -44,7 +44,7 @@ final class SimulatedCollection extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.argument != null) {
       acknowledgedElements.add(op.argument);
     }
@@ -52,7 +52,7 @@ final class SimulatedCollection extends SimulatedObject {
 
   /** Makes a read miss an element that was added before the read began. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     int addsBefore = (int) op.savedAtInvocation;
     if (!op.f.equals("read") || addsBefore == 0 || !(op.result instanceof List<?> all)) {
       return false;

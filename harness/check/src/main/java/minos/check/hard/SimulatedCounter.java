@@ -12,7 +12,7 @@ final class SimulatedCounter extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     op.savedAtInvocation = acknowledgedAdds;
     boolean isRead = random.nextBoolean();
     op.f = isRead ? "read" : "add";
@@ -20,7 +20,7 @@ final class SimulatedCounter extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     if (op.f.equals("add")) {
       count++;
       op.result = op.argument;
@@ -30,7 +30,7 @@ final class SimulatedCounter extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.f.equals("add")) {
       acknowledgedAdds++;
     }
@@ -38,7 +38,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   /** Makes a read miss one addition that completed before the read began. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     long addsBefore = op.savedAtInvocation;
     if (op.f.equals("add") || addsBefore == 0) {
       return false;

@@ -30,7 +30,7 @@ final class SimulatedLock extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     boolean isHolder = holder == op.process;
     isAbandoned |= isHolder && op.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
@@ -46,7 +46,7 @@ final class SimulatedLock extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     switch (op.f) {
       case "read" -> op.result = holder == NO_HOLDER ? null : token;
       case "acquire" -> {
@@ -69,7 +69,7 @@ final class SimulatedLock extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.result instanceof Long resultToken) {
       if (op.f.equals("acquire")) {
         maxAcquiredToken = Math.max(maxAcquiredToken, resultToken);
@@ -80,7 +80,7 @@ final class SimulatedLock extends SimulatedObject {
 
   /** Makes an acquire repeat the token of an earlier, completed acquire. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     long earlierToken = op.savedAtInvocation;
     if (!op.f.equals("acquire") || op.failed || earlierToken == 0) {
       return false;

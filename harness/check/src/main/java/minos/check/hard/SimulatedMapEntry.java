@@ -23,7 +23,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     op.savedAtInvocation = lastWriteInvocation;
     op.f =
         switch (random.nextInt(6)) {
@@ -35,7 +35,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     if (op.f.equals("get")) {
       op.result = content;
     } else {
@@ -45,7 +45,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.f.equals("get")) {
       return;
     }
@@ -60,7 +60,7 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   /** Makes a get return a value that was overwritten before the get began. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     CompletedPut oldest = completedPuts.peekFirst();
     long overwriteInvokedAt = op.savedAtInvocation;
     if (!op.f.equals("get") || oldest == null || oldest.returnedAt() >= overwriteInvokedAt) {

@@ -2,11 +2,8 @@ package minos.check.hard;
 
 import java.util.SplittableRandom;
 
-/**
- * Simulates an object on which each operation takes effect at one moment, so that its history is
- * linearizable unless {@link #falsify} changes a result.
- */
-abstract class SimulatedObject {
+/** An object of a {@link HistoryShape.Kind}. A falsified result is provably wrong. */
+abstract class SimulatedObject implements SimulatedTarget {
   final HistoryShape shape;
   final SplittableRandom random;
   private long lastValue;
@@ -20,23 +17,4 @@ abstract class SimulatedObject {
   final long nextValue() {
     return shape.distinctValues() == 0 ? ++lastValue : random.nextInt(shape.distinctValues());
   }
-
-  /** Chooses the operation's name and argument. */
-  abstract void begin(OpenOperation op);
-
-  /** Performs the operation, and sets its result. */
-  abstract void apply(OpenOperation op);
-
-  /**
-   * Ends the operation.
-   *
-   * @param event the index of its completion
-   */
-  abstract void end(OpenOperation op, long event);
-
-  /**
-   * Changes a completing operation's result so that the history is provably invalid; returns false
-   * if it cannot.
-   */
-  abstract boolean falsify(OpenOperation op);
 }

@@ -15,6 +15,10 @@ final class SimulatedQueue extends SimulatedObject {
   private static final long PRIORITY_MULTIPLIER = 2_654_435_761L;
 
   private static final long PRIORITY_COUNT = 1L << 32;
+
+  /** Keeps equal priorities apart in {@link #content}. */
+  private static final long ADDITIONS_MAX = 1L << 30;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final boolean isStack = shape.kind() == HistoryShape.Kind.STACK;
@@ -48,7 +52,7 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     boolean mayRunEmpty = shape.kind() != HistoryShape.Kind.LONG_QUEUE;
     boolean mayRemove = mayRunEmpty || content.size() > pendingRemovals;
     hasUnknownOutcome |= op.crashes;
@@ -63,13 +67,13 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     if (op.argument instanceof Long value) {
       op.result = value;
       Item item = new Item(op.invokedAt, value);
       itemByOperation.put(op, item);
       if (hasPriorities) {
-        content.put(value, item);
+        content.put(value * ADDITIONS_MAX + addedCount++, item);
       } else {
         long removalOrder = isStack ? -addedCount : addedCount;
         content.put(removalOrder, item);
@@ -86,7 +90,7 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     Item item = itemByOperation.remove(op);
     boolean isAddition = op.argument != null;
     if (item != null && isAddition) {
@@ -102,7 +106,7 @@ final class SimulatedQueue extends SimulatedObject {
    * returns a duplicate instead.
    */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     Item removed = itemByOperation.get(op);
     boolean isAddition = op.argument != null;
     if (isAddition || removed == null) {

@@ -34,7 +34,7 @@ final class SimulatedRegister extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     int choice = random.nextInt(10); // 0-4: read; 5-7: write; 8-9: cas
     boolean expectsCurrentValue = random.nextInt(10) < 6;
     Object casExpected = expectsCurrentValue ? currentValue : lastReadValue;
@@ -55,7 +55,7 @@ final class SimulatedRegister extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     if (op.f.equals("read")) {
       op.result = currentValue;
       return;
@@ -69,7 +69,7 @@ final class SimulatedRegister extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (op.f.equals("read")) {
       lastReadValue = op.result;
       return;
@@ -86,7 +86,7 @@ final class SimulatedRegister extends SimulatedObject {
 
   /** Makes a read return a value that was overwritten before the read began. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     if (!op.f.equals("read")) {
       return false;
     }

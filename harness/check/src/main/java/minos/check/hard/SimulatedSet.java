@@ -42,7 +42,7 @@ final class SimulatedSet extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation op) {
+  public void begin(OpenOperation op) {
     op.argument = (long) random.nextInt(elementCount);
     op.f =
         switch (random.nextInt(3)) {
@@ -64,7 +64,7 @@ final class SimulatedSet extends SimulatedObject {
   }
 
   @Override
-  void apply(OpenOperation op) {
+  public void apply(OpenOperation op) {
     Element element = element(op);
     boolean isPresent = element.isPresent;
     boolean adds = op.f.equals("add");
@@ -77,7 +77,7 @@ final class SimulatedSet extends SimulatedObject {
   }
 
   @Override
-  void end(OpenOperation op, long event) {
+  public void end(OpenOperation op, long event) {
     if (!op.f.equals("contains")) {
       element(op).openUpdates--;
     }
@@ -85,7 +85,7 @@ final class SimulatedSet extends SimulatedObject {
 
   /** Flips the result of a {@code contains} that overlaps no update of its element. */
   @Override
-  boolean falsify(OpenOperation op) {
+  public boolean falsify(OpenOperation op) {
     Element element = element(op);
     long updatesAtInvocation = op.savedAtInvocation;
     boolean isStateCertain = updatesAtInvocation > 0 && updatesAtInvocation == element.updateCount;
