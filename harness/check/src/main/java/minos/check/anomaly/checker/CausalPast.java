@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
+import minos.history.Indices;
 
 /**
  * Finds the writes that causally precede each read.
@@ -11,7 +12,7 @@ import minos.check.anomaly.transaction.Transactions;
  * <p>A transaction sees a prefix of each process's transactions, so a vector clock would describe
  * its past. To avoid storing vector clocks, this class computes one component at a time, in one
  * pass per process. A pass scans the transactions in causal order, from the process's first write
- * to the last read of any key it wrote.
+ * to the last read that a write of it can concern.
  *
  * <p>The "current process" is the one whose pass is running. A step is one read or write of a
  * transaction, and the source of a read is the transaction that wrote its value.
@@ -28,7 +29,7 @@ final class CausalPast {
   /** Each transaction's index in {@link #order}. */
   private final int[] positions;
 
-  /** For each key, the position of its last reader. */
+  /** For each write, the position of the last reader that its pass must reach. */
   private final int[] lastReadPositions;
 
   /**
@@ -64,9 +65,15 @@ final class CausalPast {
    * @param order the committed transactions, in causal order
    * @param previousInProcess for each transaction, its predecessor in its process; negative for the
    *     first
+   * @param isComplete false lets a pass end after the last read whose source comes before a write
+   *     of the process to that key. Later reads cannot contradict this order.
    */
   CausalPast(
-      Transactions transactions, ReadSources readSources, int[] order, int[] previousInProcess) {
+      Transactions transactions,
+      ReadSources readSources,
+      int[] order,
+      int[] previousInProcess,
+      boolean isComplete) {
     this.transactions = transactions;
     this.readSources = readSources;
     this.order = order;
@@ -80,17 +87,45 @@ final class CausalPast {
     Arrays.fill(lastSeen, NO_TRANSACTION);
     Arrays.fill(lastSeenByVersion, NO_TRANSACTION);
     positions = new int[transactions.size()];
-    lastReadPositions = new int[transactions.keyCount()];
     for (int position = 0; position < order.length; position++) {
       positions[order[position]] = position;
-      for (int step = steps.firstStep(order[position]);
-          step < steps.endOfSteps(order[position]);
-          step++) {
-        if (readSources.source(step) != ReadSources.NO_SOURCE) {
-          lastReadPositions[steps.key(step)] = position;
-        }
+    }
+    lastReadPositions = findLastReadPositions(isComplete);
+  }
+
+  private int[] findLastReadPositions(boolean isComplete) {
+    // Group p has the reads that concern the writes from position p on; the last group, no reads.
+    Indices.Groups reads =
+        Indices.grouped(
+            steps.size(),
+            order.length + 1,
+            step -> {
+              int source = readSources.source(step);
+              if (source == ReadSources.NO_SOURCE) {
+                return order.length;
+              }
+              return isComplete || source == ReadSources.INITIAL ? 0 : positions[source];
+            });
+    int[] byKey = new int[transactions.keyCount()];
+    int[] byStep = new int[steps.size()];
+    for (int position = 0; position < order.length; position++) {
+      for (int at = reads.start(position); at < reads.start(position + 1); at++) {
+        int read = reads.member(at);
+        int key = steps.key(read);
+        byKey[key] = Math.max(byKey[key], positions[steps.transaction(read)]);
+      }
+      int writer = order[position];
+      for (int step = steps.firstStep(writer); step < steps.endOfSteps(writer); step++) {
+        byStep[step] = byKey[steps.key(step)];
       }
     }
+    return byStep;
+  }
+
+  /** Whether the order has the write after the source of the read, which has seen that write. */
+  boolean contradictsOrder(int read, int write) {
+    int source = readSources.source(read);
+    return source < 0 || positions[steps.transaction(write)] > positions[source];
   }
 
   /**
@@ -106,7 +141,7 @@ final class CausalPast {
     int end = 0;
     for (long write : writes) {
       begin = Math.min(begin, positions[steps.transaction(stepOf(write))]);
-      end = Math.max(end, lastReadPositions[keyOf(write)] + 1);
+      end = Math.max(end, lastReadPositions[stepOf(write)] + 1);
     }
     int process = transactions.process(lastTxn);
     for (int position = begin; position < end; position++) {

@@ -39,6 +39,9 @@ import minos.history.DenseNumbering;
 final class VisibilityCheck {
   private static final int NONE = -1;
 
+  /** After so many orders that break the causal rule, one round finds all its constraints. */
+  private static final int SHORT_ROUNDS_MAX = 6;
+
   private final Transactions transactions;
   private final StepColumns steps;
   private final Isolation isolation;
@@ -58,6 +61,9 @@ final class VisibilityCheck {
 
   /** Whether visibility edges were added since the last search for a cycle. */
   private boolean hasNewEdges;
+
+  /** Whether this round of the causal rule has found a constraint that its order breaks. */
+  private boolean isOrderBroken;
 
   private VisibilityCheck(Transactions transactions, Isolation isolation, ReadSources readSources) {
     this.transactions = transactions;
@@ -99,16 +105,20 @@ final class VisibilityCheck {
     if (view.hasCycle()) {
       return Optional.empty();
     }
-    int[] priorities =
-        IntStream.range(0, transactions.size()).map(transactions::completedAt).toArray();
-    int[] order =
-        Arrays.stream(new InitialTopologicalOrder(view, priorities).sortStates())
-            .filter(readSources::tookEffect)
-            .toArray();
+    int[] order = sort(view);
     Isolation readCommitted = new Isolation(Isolation.Level.READ_COMMITTED, isolation.order());
     return new CommitOrderCheck(transactions, readCommitted, readSources::tookEffect).accepts(order)
         ? Optional.of(order)
         : Optional.empty();
+  }
+
+  /** Sorts the transactions that took effect by an acyclic graph, and else by their completion. */
+  private int[] sort(FilteredDependencyGraph view) {
+    int[] priorities =
+        IntStream.range(0, transactions.size()).map(transactions::completedAt).toArray();
+    return Arrays.stream(new InitialTopologicalOrder(view, priorities).sortStates())
+        .filter(readSources::tookEffect)
+        .toArray();
   }
 
   private FilteredDependencyGraph buildGraph() {
@@ -159,22 +169,49 @@ final class VisibilityCheck {
               "which ran earlier in the same process");
     }
     if (violation.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
-      CausalPast past = new CausalPast(transactions, readSources, order, previousInProcess);
-      for (int lastTxn : lastTxnByProcess.values()) {
-        if (isTimedOut.getAsBoolean() && staleRead == NONE) {
-          return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
-        }
-        past.visitProcess(lastTxn, this::markVisible);
-      }
-      violation =
-          findViolation(
-              AnomalyType.Kind.CAUSALITY_VIOLATION,
-              Isolation.Order.SESSION,
-              "which it had seen through others");
+      return applyCausalRule(isTimedOut);
     }
     return violation.isPresent()
         ? new IsolationResult.Violated(List.of(violation.get()))
         : new IsolationResult.Valid();
+  }
+
+  /**
+   * Applies the rule that a transaction sees all that its visible transactions saw. Each timeout
+   * begins a new process, so all its constraints would take quadratic time. An order of commits can
+   * only break those between nearby transactions, though. So each round sorts the transactions by
+   * the known constraints and looks for these, until the order breaks none.
+   */
+  private IsolationResult applyCausalRule(BooleanSupplier isTimedOut) {
+    for (int round = 0; ; round++) {
+      boolean isComplete = round == SHORT_ROUNDS_MAX;
+      CausalPast past =
+          new CausalPast(
+              transactions, readSources, sort(buildGraph()), previousInProcess, isComplete);
+      isOrderBroken = false;
+      for (int lastTxn : lastTxnByProcess.values()) {
+        if (isTimedOut.getAsBoolean() && staleRead == NONE) {
+          return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
+        }
+        past.visitProcess(
+            lastTxn,
+            (read, write) -> {
+              isOrderBroken |= past.contradictsOrder(read, write);
+              markVisible(read, write);
+            });
+      }
+      Optional<FoundAnomaly> violation =
+          findViolation(
+              AnomalyType.Kind.CAUSALITY_VIOLATION,
+              Isolation.Order.SESSION,
+              "which it had seen through others");
+      if (violation.isPresent()) {
+        return new IsolationResult.Violated(List.of(violation.get()));
+      }
+      if (isComplete || !isOrderBroken) {
+        return new IsolationResult.Valid();
+      }
+    }
   }
 
   /** Applies the rule that a transaction sees every transaction that it read from. */
