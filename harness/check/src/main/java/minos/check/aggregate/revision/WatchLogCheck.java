@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
@@ -109,13 +110,16 @@ final class WatchLogCheck {
     longestLog.add(delivery);
     int watch = delivery.watch();
     Integer write = writes.get(delivery.value());
-    Reason got = Reason.format("%s got %s", history.describe(watch), delivery.value());
+    // Describing a watch takes as long as its log is, so only a violation does it.
+    Supplier<Reason> got =
+        () -> Reason.format("%s got %s", history.describe(watch), delivery.value());
     if (write == null || history.isFailed(write) || history.precedes(watch, write)) {
-      violations.report(Rule.ONE_HISTORY, "%s, which nobody had written.", got);
+      violations.report(Rule.ONE_HISTORY, "%s, which nobody had written.", got.get());
       return;
     }
     if (!deliveredWrites.add(write) || precedesDeliveredWrite(write)) {
-      violations.add(Rule.ONCE_IN_ORDER, Reason.of(got, " twice or out of order."), watch, write);
+      violations.add(
+          Rule.ONCE_IN_ORDER, Reason.of(got.get(), " twice or out of order."), watch, write);
     }
     latestInvocation = Math.max(latestInvocation, history.invokedAt(write));
   }
