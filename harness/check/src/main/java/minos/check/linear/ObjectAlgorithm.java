@@ -3,10 +3,14 @@ package minos.check.linear;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
+import minos.check.search.LinearizationSearch;
+import minos.check.search.QueuePairSearch;
+import minos.check.search.SearchBudget;
 import minos.check.special.OrderFinder;
 import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.collection.ElementwiseSetSearch;
@@ -17,8 +21,12 @@ import minos.model.Call;
 import minos.model.Elements;
 import minos.model.EtcdStore;
 import minos.model.FencedLock;
+import minos.model.FifoQueue;
 import minos.model.GuidedEtcdStore;
+import minos.model.GuidedVersionedRegister;
+import minos.model.Model;
 import minos.model.OneValue;
+import minos.model.VersionedRegister;
 
 /**
  * The fastest algorithm that applies to the calls on an object. Produces both the verdict and the
@@ -47,6 +55,22 @@ sealed interface ObjectAlgorithm {
   /** One of {@link SpecializedAlgorithms}. */
   record Specialized(SpecializedAlgorithm algorithm) implements ObjectAlgorithm {}
 
+  /** For a FIFO queue whose values repeat; see {@link QueuePairSearch}. */
+  record QueuePairs(SearchInput input) implements ObjectAlgorithm {}
+
+  /** A brief search with a model that rules out unlikely orders, and then the general one. */
+  record Guided(SearchInput guidedInput, SearchInput input) implements ObjectAlgorithm {
+    private static final int BASE_STEPS = 30_000;
+    private static final int STEPS_PER_CALL = 20;
+
+    Optional<int[]> findOrder(SearchBudget budget) {
+      Calls calls = guidedInput.calls();
+      SearchBudget brief = budget.limitedTo(BASE_STEPS + (long) STEPS_PER_CALL * calls.size());
+      return LinearizationSearch.findOrder(calls, guidedInput.transitions(), brief)
+          .map(calls::operationNumbers);
+    }
+  }
+
   /** The general search. */
   record Search(SearchInput input) implements ObjectAlgorithm {}
 
@@ -70,10 +94,23 @@ sealed interface ObjectAlgorithm {
         Calls calls = callsByObject.withoutCrashedReads(key, /* readName= */ "contains");
         yield ElementwiseSetSearch.of(calls).map(search -> new Elementwise(calls, search));
       }
-      case EtcdStore store -> Optional.of(new Revisions(guidedInput(callsByObject, key)));
+      case EtcdStore store ->
+          Optional.of(new Revisions(guidedInput(callsByObject, key, GuidedEtcdStore::new)));
+      case VersionedRegister register ->
+          Optional.of(callsByObject.searchInput(key))
+              .filter(input -> input.calls().where(input.calls()::isCrashed).findAny().isPresent())
+              .map(input ->
+                  new Guided(guidedInput(callsByObject, key, GuidedVersionedRegister::new), input));
       case FencedLock lock ->
           FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, /* readName= */ "read"))
               .map(finder -> new OrderOnly(finder, callsByObject.searchInput(key)));
+      case FifoQueue queue ->
+          SpecializedAlgorithms.of(callsByObject, key)
+              .<ObjectAlgorithm>map(Specialized::new)
+              .or(() ->
+                  Optional.of(callsByObject.searchInput(key))
+                      .filter(input -> QueuePairSearch.accepts(input.calls()))
+                      .map(QueuePairs::new));
       default -> SpecializedAlgorithms.of(callsByObject, key).map(Specialized::new);
     };
   }
@@ -89,13 +126,14 @@ sealed interface ObjectAlgorithm {
         : new Search(registerCalls.searchInput());
   }
 
-  /** The search input for a model that uses etcd's revisions to guide the search. */
-  private static SearchInput guidedInput(CallsByObject callsByObject, int key) {
+  /** The search input for a model that uses the results of all calls to guide the search. */
+  private static SearchInput guidedInput(
+      CallsByObject callsByObject, int key, Function<List<Call>, Model<?>> guidedModel) {
     List<Call> calls =
         Arrays.stream(callsByObject.searchInput(key).calls().op())
             .mapToObj(op -> CallsByObject.toModelCall(callsByObject.columns(), op))
             .toList();
-    return new CallsByObject(new GuidedEtcdStore(calls), callsByObject.columns()).searchInput(key);
+    return new CallsByObject(guidedModel.apply(calls), callsByObject.columns()).searchInput(key);
   }
 
   /** Whether the result of some completed call depends on the state. */
@@ -107,6 +145,8 @@ sealed interface ObjectAlgorithm {
       case Elementwise it -> it.search().observesState();
       case Revisions it -> it.guidedInput().observesState();
       case Specialized it -> it.algorithm().observesState();
+      case QueuePairs it -> it.input().observesState();
+      case Guided it -> it.input().observesState();
       case Search it -> it.input().observesState();
     };
   }

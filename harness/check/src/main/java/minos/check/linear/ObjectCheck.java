@@ -23,6 +23,7 @@ import minos.check.refute.RefutationFinder;
 import minos.check.refute.ValueOriginFinder;
 import minos.check.refute.ValueSourceCheck;
 import minos.check.search.LinearizationSearch;
+import minos.check.search.QueuePairSearch;
 import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
 import minos.check.special.FirstContradictionFinder;
@@ -96,6 +97,9 @@ record ObjectCheck(
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
       case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
+      case ObjectAlgorithm.QueuePairs it -> byQueuePairs(it.input());
+      case ObjectAlgorithm.Guided it ->
+          it.findOrder(budget).isPresent() ? Verdict.valid(name) : refuteOrSearch(it.input());
       case ObjectAlgorithm.Search it -> refuteOrSearch(it.input());
     };
   }
@@ -231,6 +235,25 @@ record ObjectCheck(
                       input.calls().operation(violation.call()),
                       "the revisions show the order of the changes",
                       List.of(input.calls().operation(violation.call()))));
+    };
+  }
+
+  /** Only the general search can explain a violation, and it prunes calls of unknown outcome. */
+  private Verdict byQueuePairs(SearchInput input) {
+    return switch (QueuePairSearch.search(input.calls(), budget).verdict()) {
+      case SearchResult.Linearizable() -> Verdict.valid(name);
+      case SearchResult.OutOfBudget outOfBudget -> search(input);
+      case SearchResult.NotLinearizable violation -> {
+        Operation refused = input.calls().operation(violation.call());
+        yield explainOrFallBack(
+            () -> input,
+            BASE_CONFIGURATIONS_AFTER_PASS + (long) CONFIGURATIONS_TO_FIND * input.calls().size(),
+            () ->
+                Verdict.invalid(
+                    name,
+                    noOrderCounterexample(
+                        refused, "the dequeues show the order of the enqueues", List.of(refused))));
+      }
     };
   }
 

@@ -15,6 +15,7 @@ import minos.check.proof.Witness;
 import minos.check.proof.WitnessCheck;
 import minos.check.refute.ValueSourceCheck;
 import minos.check.search.LinearizationSearch;
+import minos.check.search.QueuePairSearch;
 import minos.check.search.SearchBudget;
 import minos.check.special.OrderFinder;
 import minos.check.special.register.MismatchOrderFinder;
@@ -124,6 +125,12 @@ public record WitnessSearch(
       case ObjectAlgorithm.Revisions it -> bySearch(it.guidedInput());
       case ObjectAlgorithm.Specialized it ->
           wholeOrder(it.algorithm().calls(), it.algorithm()::order);
+      case ObjectAlgorithm.QueuePairs(SearchInput input) ->
+          QueuePairSearch.search(input.calls(), budget)
+              .order()
+              .map(input.calls()::operationNumbers)
+              .or(() -> bySearch(input));
+      case ObjectAlgorithm.Guided it -> it.findOrder(budget).or(() -> bySearch(it.input()));
       case ObjectAlgorithm.Search it -> bySearch(it.input());
     };
   }

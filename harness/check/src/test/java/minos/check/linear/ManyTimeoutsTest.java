@@ -71,6 +71,34 @@ class ManyTimeoutsTest {
   }
 
   @Test
+  void gaps_in_the_versions_are_not_filled_with_writes_that_later_reads_need() {
+    HistoryBuilder history = new HistoryBuilder();
+    for (int process = 1; process <= 60; process++) {
+      history.invoke(process, "write", Arrays.asList(null, (long) process)).info(process);
+    }
+    for (long gap = 1; gap <= 30; gap++) {
+      history.invoke(0, "write", Arrays.asList(null, -gap)).ok(0, List.of(2 * gap, -gap));
+      repeatRead(history, List.of(2 * gap, -gap));
+    }
+    for (long read = 1; read <= 30; read++) {
+      repeatRead(history, List.of(60 + read, 2 * read));
+    }
+    Budget brief = new Budget(Duration.ofSeconds(50), this::secondPerRead);
+
+    Verdict verdict =
+        Linearizability.ofRecorded(new VersionedRegister())
+            .check(Columns.of(history.history()), brief);
+
+    assertEquals(Validity.VALID, verdict.validity(), verdict::toString);
+  }
+
+  private static void repeatRead(HistoryBuilder history, List<Long> result) {
+    for (int i = 0; i < 40; i++) {
+      history.read(0, result);
+    }
+  }
+
+  @Test
   void a_version_cannot_fall() {
     HistoryBuilder history = new HistoryBuilder();
     for (int process = 1; process <= 60; process++) {
