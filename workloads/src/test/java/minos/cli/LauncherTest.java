@@ -146,6 +146,7 @@ class LauncherTest extends LauncherFixture {
     "run --system x --rate 5000, true",
     "suite store-gate --system x, false",
     "suite smoke, true",
+    "trace latest, false",
     "check small, false",
     "check small --model register, false",
     "check small --check-budget=1h, true",
