@@ -8,9 +8,9 @@ import minos.cluster.ErrorPathTable;
 /** The table of error paths as text: a row for each crash point, and a column for each answer. */
 public final class ErrorPathRows {
   public static final String LEGEND =
-      "An error path is a call on a file with one answer that Linux can give there. Not reached: the"
-          + " call did not come again while a fault waited. First start only: there was nothing to"
-          + " lose yet. An empty cell is an answer that the call cannot get.";
+      "An error path is a call on a file with one answer that Linux can give there. Not reached:"
+          + " the call did not come again while a fault waited. First start only: there was nothing"
+          + " to lose yet. An empty cell is an answer that the call cannot get.";
 
   private ErrorPathRows() {}
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
@@ -159,10 +158,7 @@ public record RunShrinker(
     return Optional.of(new TimedSearch(this, bug, isAccepted, /* isForSuite= */ false, folder));
   }
 
-  private Result shrink(
-      ShrinkSearch search,
-      TemporaryResultsFolder folder,
-      Path results)
+  private Result shrink(ShrinkSearch search, TemporaryResultsFolder folder, Path results)
       throws FileAccessException, ClusterFailed {
     Shrinker shrinker = search.begin();
     RunSchedule reduced = shrinker.run();

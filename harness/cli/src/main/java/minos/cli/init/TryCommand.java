@@ -31,9 +31,10 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Starts the cluster that a run would start, waits for its first success, carries out each"
-          + " operation, and shows the request, the answer, and how Minos interprets the answer."
-          + " On this machine, it then restarts one node and cuts it off. The exit code is 2 if an interpreted answer differs from what an initially empty"
-          + " store should return, or if the store does not serve again.",
+          + " operation, and shows the request, the answer, and how Minos interprets the answer. On"
+          + " this machine, it then restarts one node and cuts it off. The exit code is 2 if an"
+          + " interpreted answer differs from what an initially empty store should return, or if"
+          + " the store does not serve again.",
       ""
     },
     mixinStandardHelpOptions = true,

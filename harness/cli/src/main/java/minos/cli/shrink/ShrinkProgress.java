@@ -52,7 +52,8 @@ final class ShrinkProgress implements RunShrinker.Listener {
   private void printGoal(Finding finding) {
     printLine(
         "each smaller run must still show the "
-            + Paint.harmless(finding.isSeenByClients() ? finding.signature().describe() : finding.title())
+            + Paint.harmless(
+                finding.isSeenByClients() ? finding.signature().describe() : finding.title())
             + (finding.isSeenByClients() ? ", or another sign of that bug" : ""));
   }
 

@@ -140,7 +140,8 @@ class ErrorAnswersTest {
         my $how = pack 'L', 2; ioctl F, 0x8004587d, $how or die $!
         """;
     String fillsDisk =
-        "system 'fallocate -l 20M disk/b'; 1 while w('x', 1000) == 1000; n(1 + (-s F) % 4096); n w 'x', 1";
+        "system 'fallocate -l 20M disk/b'; 1 while w('x', 1000) == 1000; n(1 + (-s F) % 4096); n w"
+            + " 'x', 1";
 
     SupervisedScripts.succeed(
         LocalProgram.of("unshare", "--mount", "sh", "-ec", trial, "sh")
