@@ -154,7 +154,7 @@ public record CaseRunResult(
    * @param countedRounds see {@link minos.results.FinishedRun#countedRounds}; empty in reports
    *     before version 0.7.0
    * @param errorPaths what the run adds to the table of the earlier runs of its suite, as {@link
-   *     minos.cluster.ErrorPathTable#labels}; whole tables would make a night's report huge
+   *     minos.run.ErrorPathTable#labels}; whole tables would make a night's report huge
    */
   public record Metrics(
       long ok,

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import minos.cluster.ErrorPathTable;
+import minos.run.ErrorPathTable;
 import minos.suite.CaseRunResult.Ending;
 import minos.suite.finding.FindingSummary;
 import minos.suite.finding.Night;

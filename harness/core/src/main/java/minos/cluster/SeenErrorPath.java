@@ -37,13 +37,8 @@ public record SeenErrorPath(ErrorPath path, Occasion occasion, int hits, int mis
     return occasion != Occasion.REPEATEDLY || misses % MISSES_PER_TURN > 0;
   }
 
-  /** The state of this path in a run that has not tried it. */
-  ErrorPathTable.State stateUnlessTried() {
-    if (occasion == Occasion.FIRST_START) {
-      return ErrorPathTable.State.FIRST_START_ONLY;
-    }
-    return hits == 0 && misses >= MISSES_PER_TURN
-        ? ErrorPathTable.State.NOT_REACHED
-        : ErrorPathTable.State.UNTRIED;
+  /** Whether a whole turn of waiting was in vain, and no fault has ever hit this path. */
+  public boolean isOutOfReach() {
+    return hits == 0 && misses >= MISSES_PER_TURN;
   }
 }

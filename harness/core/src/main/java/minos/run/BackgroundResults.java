@@ -3,7 +3,6 @@ package minos.run;
 import java.util.List;
 import java.util.Map;
 import minos.check.Verdict;
-import minos.cluster.ErrorPathTable;
 import minos.cluster.StoreEvent;
 import minos.cluster.SystemCalls;
 import minos.fault.Situation;

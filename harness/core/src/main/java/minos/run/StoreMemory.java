@@ -9,7 +9,6 @@ import minos.check.Validity;
 import minos.cluster.Deployment;
 import minos.cluster.ErrorPath;
 import minos.cluster.ErrorPathCounts;
-import minos.cluster.ErrorPathTable;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;

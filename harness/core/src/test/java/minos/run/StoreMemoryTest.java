@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.check.Validity;
-import minos.cluster.ErrorPathTable;
 import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultRecord;

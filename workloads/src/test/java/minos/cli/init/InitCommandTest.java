@@ -44,6 +44,8 @@ class InitCommandTest {
       port, data, leader, values = int(sys.argv[2]), sys.argv[3], sys.argv[5:], {}
       os.makedirs(data, exist_ok=True)
       peer = socket.create_server(("127.0.0.1", port + 1))
+      for host, number in (it.split(":") for it in leader):
+          socket.create_connection((host, int(number))).close()
       class Handler(BaseHTTPRequestHandler):
           def do_GET(self):
               _, f, key, *value = self.path.split("/")

@@ -183,6 +183,7 @@ class TryCommandTest {
             command: [sleep 91, sleep 92, sleep 93]
             start: {head-start: 1ms}
             roles: {server: {count: 4}}
+            promises: {faults: [pause]}
             read: {command: "cat r{key}", absent: 1}
             write: {command: "sh -c 'echo {value} >r{key}'"}
             """);

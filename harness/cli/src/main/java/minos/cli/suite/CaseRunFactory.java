@@ -87,8 +87,16 @@ final class CaseRunFactory {
     }
   }
 
+  /**
+   * Creates a run.
+   *
+   * @param mayNeedPeers whether a case of one node is skipped if the store does not serve alone
+   */
   Job<CaseRunResult, Exception> create(
-      ScheduledRun run, List<CaseRunResult> earlierAttempts, StoreMemory memory)
+      ScheduledRun run,
+      List<CaseRunResult> earlierAttempts,
+      StoreMemory memory,
+      boolean mayNeedPeers)
       throws FileAccessException, BadArguments {
     SuiteCase testCase = run.effectiveCase();
     var started = new StartedRuns.Entry(run.index(), folder.startedRuns().file());
@@ -98,7 +106,7 @@ final class CaseRunFactory {
       boolean endsEarly = run.endsAtViolation() && !testCase.isSimulated();
       return new LocalCaseRun(
           endsEarly ? request.with(request.test().with(RunOptions.FAIL_FAST, true)) : request,
-          testCase.isOptional(),
+          mayNeedPeers,
           memory,
           parser.repeatCommandBuilder(),
           started);

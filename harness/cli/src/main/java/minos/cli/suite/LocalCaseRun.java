@@ -39,7 +39,7 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
 
   LocalCaseRun(
       RunRequest request,
-      boolean isOptional,
+      boolean mayNeedPeers,
       StoreMemory memory,
       ShortRepeatCommand repeatCommands,
       StartedRuns.Entry started) {
@@ -48,7 +48,7 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
     this.system = request.system();
     this.memory = memory;
     this.isOptionalSingleNode =
-        isOptional
+        mayNeedPeers
             && request.test().deployment().nodes() == 1
             && system.hasPeers()
             && system.definedNodes().isEmpty();

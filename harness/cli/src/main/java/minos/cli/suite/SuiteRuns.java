@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import minos.cli.BadArguments;
 import minos.cluster.ErrorPath;
-import minos.cluster.ErrorPathTable;
 import minos.fault.Situation;
 import minos.results.FileAccessException;
 import minos.results.StartedRuns;
+import minos.run.ErrorPathTable;
 import minos.run.StoreMemory;
 import minos.run.series.Footprint;
 import minos.run.series.Job;
@@ -122,9 +122,21 @@ final class SuiteRuns
     }
     StoreMemory memory = runner.memoryOf(start.run().effectiveCase().store());
     Job<CaseRunResult, Exception> job =
-        runFactory.create(start.run(), start.earlierAttempts(), memory);
+        runFactory.create(
+            start.run(),
+            start.earlierAttempts(),
+            memory,
+            mayNeedPeers(start.run().effectiveCase()));
     started.put(job, start.run());
     return Optional.of(job);
+  }
+
+  /** Only in a suite that expects to skip cases, and that tests the store as a cluster, too. */
+  private boolean mayNeedPeers(SuiteCase testCase) {
+    return testCase.isOptional()
+        && config.suite().requiredCases().minFraction() < 1
+        && config.cases().stream()
+            .anyMatch(it -> it.store().equals(testCase.store()) && !it.option("nodes").equals("1"));
   }
 
   @Override

@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import minos.cluster.ErrorPathTable;
 import minos.cluster.StoreEvent;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
 import minos.run.BackgroundResults;
 import minos.run.BallastLimits;
 import minos.run.Coverage;
+import minos.run.ErrorPathTable;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 

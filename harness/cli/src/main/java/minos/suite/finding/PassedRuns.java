@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import minos.cluster.ErrorPathTable;
 import minos.fault.FaultGroups;
+import minos.run.ErrorPathTable;
 
 /**
  * The valid runs of a store in one suite run. Used to find the last good commit when a bug appears

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import minos.outcome.Finding;
 import minos.outcome.StoreFailure;
-import minos.report.ErrorPathRows;
+import minos.run.ErrorPathRows;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
 import minos.suite.CaseRunResult.FaultCounts;

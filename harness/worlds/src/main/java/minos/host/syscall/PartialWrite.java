@@ -56,9 +56,13 @@ record PartialWrite(
     return new FileCall(Effect.WRITE, whole.file(), whole.secondPath(), bytes, whole.root());
   }
 
-  /** Whether {@link #complete} can work: moving the caller's offset needs its own descriptor. */
+  /**
+   * Whether {@link #complete} can work. Moving the caller's offset needs its own descriptor. And on
+   * older kernels a signal could restart the call, so that the caller never learns of this part.
+   */
   boolean canComplete() {
-    return !movesOffset || call.withOwnDescriptor(any -> true).isPresent();
+    return HighDescriptors.ARE_SUPPORTED
+        && (!movesOffset || call.withOwnDescriptor(any -> true).isPresent());
   }
 
   /** Writes this part, and returns its length to the caller. */

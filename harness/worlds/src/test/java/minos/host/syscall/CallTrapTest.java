@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.ErrorPath;
 import minos.cluster.ErrorPathCounts;
-import minos.cluster.ErrorPathTable;
+import minos.run.ErrorPathTable;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;

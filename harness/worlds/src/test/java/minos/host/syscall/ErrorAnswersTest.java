@@ -101,6 +101,7 @@ class ErrorAnswersTest {
           """)
   void cuts_a_write_at_the_end_of_a_page_and_is_then_full_once(
       String flags, String calls, String results, String content) throws Exception {
+    assumeTrue(HighDescriptors.ARE_SUPPORTED);
     try (ProcessSupervisor supervisor = supervisor()) {
       String fault = "before 'write a after fsync'; hold 0 ms; short write";
 

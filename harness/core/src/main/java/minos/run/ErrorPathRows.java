@@ -1,9 +1,8 @@
-package minos.report;
+package minos.run;
 
 import java.util.List;
 import java.util.stream.Stream;
 import minos.cluster.ErrorPath;
-import minos.cluster.ErrorPathTable;
 
 /** The table of error paths as text: a row for each crash point, and a column for each answer. */
 public final class ErrorPathRows {

@@ -1,4 +1,4 @@
-package minos.cluster;
+package minos.run;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import minos.cluster.ErrorPath;
+import minos.cluster.SeenErrorPath;
 import minos.text.Labelled;
 
 /** The error paths of a store, and which of them one or more runs have tried. */
@@ -31,9 +33,16 @@ public record ErrorPathTable(SortedMap<ErrorPath, State> states) {
 
   public static ErrorPathTable of(Stream<SeenErrorPath> seen, Collection<ErrorPath> tried) {
     SortedMap<ErrorPath, State> states = new TreeMap<>();
-    seen.forEach(it -> states.merge(it.path(), it.stateUnlessTried(), ErrorPathTable::later));
+    seen.forEach(it -> states.merge(it.path(), stateUnlessTried(it), ErrorPathTable::later));
     tried.forEach(path -> states.put(path, State.TRIED));
     return new ErrorPathTable(states);
+  }
+
+  private static State stateUnlessTried(SeenErrorPath seen) {
+    if (seen.occasion() == SeenErrorPath.Occasion.FIRST_START) {
+      return State.FIRST_START_ONLY;
+    }
+    return seen.isOutOfReach() ? State.NOT_REACHED : State.UNTRIED;
   }
 
   public ErrorPathTable plus(ErrorPathTable other) {
