@@ -85,6 +85,6 @@ public final class ViolationCircumstances {
     boolean hasNewerLeader =
         lastLeaderships.values().stream()
             .anyMatch(other -> other.fromNanos() > leadership.fromNanos());
-    return Optional.of(hasNewerLeader ? "a former leader" : "the leader");
+    return Optional.of(hasNewerLeader ? "a deposed leader" : "the leader");
   }
 }

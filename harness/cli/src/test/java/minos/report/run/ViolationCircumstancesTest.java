@@ -76,7 +76,7 @@ class ViolationCircumstancesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1, a former leader", "n2, the leader", "n3, a follower", "n4, a follower"})
+  @CsvSource({"n1, a deposed leader", "n2, the leader", "n3, a follower", "n4, a follower"})
   void name_the_role_of_the_node_that_answered(String node, String role) {
     assertEquals(
         "without a fault, at " + role,
