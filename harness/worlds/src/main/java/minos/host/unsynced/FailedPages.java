@@ -16,6 +16,7 @@ final class FailedPages {
   /** The server is blocked while Minos copies them; further pages stay merely unsynced. */
   private static final int PAGES_MAX = 1 << 12;
 
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Page(byte[] cached, byte[] onDisk) {}
 
   private final NavigableMap<Integer, Page> pages = new TreeMap<>();
