@@ -1,6 +1,7 @@
 package minos.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,7 +23,9 @@ import minos.cluster.Node;
 import minos.cluster.StoreChoices;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
+import minos.secret.Masker;
 import minos.time.Attempt;
+import minos.time.Polling;
 import minos.time.RealTime;
 import minos.time.Time;
 import org.junit.jupiter.api.DisplayName;
@@ -125,12 +128,66 @@ class StoreWithRolesTest {
     assertEquals(0, Collections.frequency(trace(), "later"));
   }
 
+  @Test
+  void hands_a_masked_value_to_later_steps_and_repeats_a_step_after_a_restart() throws Exception {
+    String sealedStore =
+        """
+        roles:
+          db: {count: 2, after: keys, command: "sh -c 'echo start {id} >>trace; exec sleep 1000'"}
+          keys: {command: sleep 1000, faults: none}
+        setup:
+          - role: keys
+            before: db
+            command: sleep 0.3; echo issue >>trace; printf '{"keys":["k%s"]}' 7hq-2zzw-91
+            keep: {key: /keys/0}
+          - {each: start, command: "echo unseal {id} {kept.key} >>trace"}
+        read: {command: "true"}
+        write: {command: "false"}
+        """;
+    try (Cluster cluster = start(sealedStore, Map.of())) {
+      Node second = cluster.nodes().get(1);
+      second.kill();
+      besideLoop(() -> {
+        second.start();
+        return second;
+      });
+
+      assertTrue(
+          Polling.until(
+              Duration.ofSeconds(20),
+              () -> Collections.frequency(trace(), "unseal n2 k7hq-2zzw-91") == 2));
+      assertEquals("issue", trace().getFirst());
+      assertEquals(1, Collections.frequency(trace(), "unseal n1 k7hq-2zzw-91"));
+      assertEquals("got ***", Masker.mask("got k7hq-2zzw-91"));
+    }
+  }
+
+  @Test
+  void names_a_value_that_an_answer_lacks_without_showing_the_answer() {
+    String store =
+        """
+        command: sleep 1000
+        setup: {command: "echo Token: s3cr3t-of-today", keep: {token: "Key: {value}"}}
+        read: {command: "true"}
+        write: {command: "false"}
+        """;
+
+    String message = assertThrows(ClusterFailed.class, () -> start(store, Map.of())).toString();
+
+    assertTrue(message.matches(".*store.yaml:2: .* no value for token; correct 'keep'"), message);
+    assertFalse(message.contains("s3cr3t"), message);
+  }
+
   private List<String> trace() throws IOException {
     return Files.readAllLines(folder.resolve("trace"));
   }
 
   private Cluster start(Map<String, String> variables) throws Exception {
-    Path file = Files.writeString(folder.resolve("store.yaml"), STORE);
+    return start(STORE, variables);
+  }
+
+  private Cluster start(String description, Map<String, String> variables) throws Exception {
+    Path file = Files.writeString(folder.resolve("store.yaml"), description);
     SystemUnderTest store =
         new ExecSystem()
             .bringing(List.of(file.toString()))

@@ -37,6 +37,7 @@ public class HostNode implements ServerNode, HasClock, HasSaboteur, HasPowerSupp
   private Optional<NodeClock> clock = Optional.empty();
   private volatile boolean shouldBeRunning;
   private int startCount;
+  private volatile Runnable launchListener = () -> {};
   private Optional<Pattern> expectedExitPattern = Optional.empty();
   private boolean isExitRecorded;
   private volatile boolean mayExit;
@@ -114,6 +115,12 @@ public class HostNode implements ServerNode, HasClock, HasSaboteur, HasPowerSupp
     if (state() == State.GONE) {
       throw new FaultNotInjected(describeExit(" immediately after its start"));
     }
+    launchListener.run();
+  }
+
+  @Override
+  public void onLaunch(Runnable listener) {
+    launchListener = listener;
   }
 
   /**

@@ -23,4 +23,7 @@ public interface ServerNode extends Node {
    * @param pattern matches part of the description of such an exit: its exit code and last output
    */
   void expectExits(Pattern pattern);
+
+  /** Sets what runs whenever the server has been launched from now on. It must not block. */
+  void onLaunch(Runnable listener);
 }

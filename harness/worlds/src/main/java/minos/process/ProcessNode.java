@@ -67,6 +67,7 @@ final class ProcessNode
   private Optional<Pattern> expectedExitPattern = Optional.empty();
   private volatile boolean staysDown;
   private volatile List<String> startGroup = List.of();
+  private volatile Runnable launchListener = () -> {};
 
   ProcessNode(
       String name,
@@ -143,10 +144,16 @@ final class ProcessNode
       diagnostics.recordStart(launched.processTree(), outputStart);
       current = launched;
       shouldRun = true;
+      launchListener.run();
       return launched;
     } catch (IOException e) {
       throw new FaultNotInjected(name + " cannot be started: " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public void onLaunch(Runnable listener) {
+    launchListener = listener;
   }
 
   synchronized boolean isReady() {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import minos.cluster.ClusterFailed;
@@ -20,16 +19,10 @@ import minos.host.ServerNode;
 import minos.host.cluster.ClusterReadiness;
 import minos.host.cluster.Servers;
 import minos.store.description.RoleDescription;
-import minos.store.description.SetupStep;
 import minos.store.description.StartOrder;
 import minos.store.description.StoreDescription;
-import minos.store.request.Placeholders;
-import minos.store.request.RequestDescription;
-import minos.store.request.RequestResult;
 import minos.store.request.RequestTemplate;
-import minos.store.request.TextTemplate;
 import minos.time.Polling;
-import minos.time.RealTime;
 
 /**
  * Starts a store's servers in dependency order, and runs the {@code setup} steps of its
@@ -45,7 +38,7 @@ final class ClusterStart {
   private final StoreDescription store;
   private final Servers servers;
   private final ServerProbe probe;
-  private final ServerShell shell;
+  private final SetupRunner steps;
   private final ClusterReadiness readiness;
   private final StartProgress progress;
 
@@ -53,16 +46,16 @@ final class ClusterStart {
   private final Map<String, Integer> exitCounts = new ConcurrentHashMap<>();
 
   ClusterStart(
-      ServerProbe probe, ServerShell shell, ClusterReadiness readiness, StartProgress progress) {
+      ServerProbe probe, SetupRunner steps, ClusterReadiness readiness, StartProgress progress) {
     this.store = probe.placeholders().store();
     this.servers = probe.servers();
     this.probe = probe;
-    this.shell = shell;
+    this.steps = steps;
     this.readiness = readiness;
     this.progress = progress;
   }
 
-  void run(String workload) throws ClusterFailed {
+  void run() throws ClusterFailed {
     Roles roles = store.nodeRoles();
     for (String node : roles.nodes(role -> true)) {
       store.roleOf(node).server().expectedExit().ifPresent(servers.node(node)::expectExits);
@@ -76,6 +69,7 @@ final class ClusterStart {
     for (StartOrder.Stage stage : StartOrder.stagesOf(store)) {
       await(stage.awaitHealthy(), probe::isHealthy);
       await(stage.awaitReady(), probe::hasStarted);
+      steps.runBefore(stage.nodes(), readiness);
       List<String> headStartNodes =
           stage.nodes().stream().filter(node -> headStart(node).isPositive()).toList();
       for (String node : headStartNodes) {
@@ -87,12 +81,7 @@ final class ClusterStart {
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
     exitCounts.keySet().forEach(node -> servers.node(node).mayEnd(false));
     exitCounts.clear();
-    for (SetupStep step : store.setup().stream().filter(it -> it.isFor(workload)).toList()) {
-      List<String> nodes = store.role(step.role()).nodes();
-      for (String node : step.onEachServer() ? nodes : nodes.subList(0, 1)) {
-        runSetupStep(step, node);
-      }
-    }
+    steps.runRemaining(readiness);
     boolean usesGrpc =
         store.clients().requests().values().stream()
             .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc);
@@ -182,42 +171,5 @@ final class ClusterStart {
         .map(node -> store.roleOf(node).name())
         .distinct()
         .collect(Collectors.joining(", "));
-  }
-
-  /** Retries the step until it succeeds or its time is up. */
-  private void runSetupStep(SetupStep step, String node) throws ClusterFailed {
-    AtomicReference<String> lastProblem = new AtomicReference<>("");
-    RealTime stopwatch = new RealTime();
-    Optional<String> unusedTimeoutMessage =
-        readiness.await(
-            "setting up " + node + " (" + step.location() + ")",
-            step.retryTimeout(),
-            () -> {
-              lastProblem.set(attempt(step, node));
-              return lastProblem.get().isEmpty()
-                  || stopwatch.nanos() >= step.retryTimeout().toNanos();
-            });
-    if (!lastProblem.get().isEmpty()) {
-      throw new ClusterFailed(
-          "%s: this step of 'setup' failed on %s: %s"
-              .formatted(step.location(), node, lastProblem.get()));
-    }
-  }
-
-  /** Runs the step once. Returns an error message, or "" on success. */
-  private String attempt(SetupStep step, String node) {
-    RequestDescription call = step.request();
-    if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
-      // Fill in only the cluster's placeholders; ServerShell fills in those of the server.
-      Map<String, String> clusterValues = probe.placeholders().valuesForServer(node).asStrings();
-      clusterValues
-          .keySet()
-          .removeAll(Placeholders.values(probe.placeholders().asSeenByPeers(node)).keySet());
-      ServerShell.FinishedCommand finished =
-          shell.run(script.getFirst().fillPartially(clusterValues), node);
-      return finished.succeeded() ? "" : finished.toString();
-    }
-    RequestResult result = probe.send(call, node, ServerShell.COMMAND_TIMEOUT);
-    return call.isOk(result) ? "" : result.describe();
   }
 }

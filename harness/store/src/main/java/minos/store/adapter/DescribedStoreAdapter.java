@@ -59,7 +59,7 @@ public class DescribedStoreAdapter extends ServerCluster {
   private final Time time;
   private final RequestSender sender;
   private final ServerProbe probe;
-  private final ServerShell shell;
+  private final SetupRunner steps;
   private final FirstLeaderWait firstLeader;
   private final FaultCommandInjector faultInjector;
   private final RunningVersions versions;
@@ -107,9 +107,10 @@ public class DescribedStoreAdapter extends ServerCluster {
     this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
     this.probe = new ServerProbe(placeholders, servers, sender);
     this.firstLeader = new FirstLeaderWait(probe, setup, role -> !primaries(role).isEmpty());
-    this.shell =
+    ServerShell shell =
         new ServerShell(
             servers::host, placeholders.asSeenByPeers(), placeholders.asSeenFromMinos(), sender);
+    this.steps = new SetupRunner(probe, shell, setup);
     this.faultInjector = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::isServing, prepared.upgrade());
     this.members =
@@ -158,7 +159,7 @@ public class DescribedStoreAdapter extends ServerCluster {
 
   @Override
   protected void startServers(ClusterReadiness readiness) throws ClusterFailed {
-    new ClusterStart(probe, shell, readiness, setup.progress()).run(setup.workload());
+    new ClusterStart(probe, steps, readiness, setup.progress()).run();
   }
 
   @Override
@@ -358,6 +359,7 @@ public class DescribedStoreAdapter extends ServerCluster {
 
   @Override
   protected void disconnect() {
+    steps.close();
     // With --keep, a cluster that Minos has started keeps its faults.
     if (store.attachment().isPresent() || !setup.keep()) {
       faultInjector.healRemaining();

@@ -197,7 +197,7 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
               .send(
                   request.method(),
                   uri.getRawPath() + query,
-                  request.headersForBody(body),
+                  RequestSender.filledHeaders(request.headersForBody(body), values),
                   body,
                   ANSWER_TIMEOUT);
       return new RequestResult.Answer(answer.status(), answer.body(), /* errors= */ "")

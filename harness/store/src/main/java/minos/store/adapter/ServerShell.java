@@ -41,14 +41,12 @@ record ServerShell(
     CommandResult shellCheck = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":");
     if (shellCheck.isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
-          ? new FinishedCommand(
-              text,
-              "the command uses {data}, so it needs 'sh' in the image, which has none",
-              /* output= */ "")
+          ? FinishedCommand.failed(
+              text, "the command uses {data}, so it needs 'sh' in the image, which has none")
           : runLocally(command, node);
     }
     CommandResult result = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", text);
-    return FinishedCommand.exited(text, result.exitCode(), result.output());
+    return FinishedCommand.exited(text, result.exitCode(), result.output(), /* errors= */ "");
   }
 
   private FinishedCommand runLocally(TextTemplate command, String node) {
@@ -56,8 +54,8 @@ record ServerShell(
     String text = command.asScript().fill(Placeholders.clientValues(server, List.of(command)));
     RequestResult result = sender.runCommand(List.of("sh", "-c", text), COMMAND_TIMEOUT);
     return result instanceof RequestResult.Answer answer
-        ? FinishedCommand.exited(text, answer.status(), answer.text() + " " + answer.errors())
-        : new FinishedCommand(text, result.describe(), /* output= */ "");
+        ? FinishedCommand.exited(text, answer.status(), answer.text(), answer.errors())
+        : FinishedCommand.failed(text, result.describe());
   }
 
   /** Registers a command that the host's watchdog, if any, runs to heal a fault if Minos dies. */
@@ -88,18 +86,25 @@ record ServerShell(
    * @param command the command with its placeholders filled in
    * @param problem why it failed, such as {@code exit code 1}; empty if it succeeded
    * @param output what it printed, in one line
+   * @param answer its whole standard output; on a separate host, also its standard error
    */
-  record FinishedCommand(String command, String problem, String output) {
+  record FinishedCommand(String command, String problem, String output, String answer) {
     private static final int OUTPUT_CHARS_MAX = 300;
 
     /** Keeps only the end of a long output, because programs report errors there. */
-    static FinishedCommand exited(String command, int exitCode, String output) {
-      String line = output.strip().replaceAll("\\s+", " ");
+    static FinishedCommand exited(String command, int exitCode, String answer, String errors) {
+      String line = (answer + " " + errors).strip().replaceAll("\\s+", " ");
       String tail =
           line.length() > OUTPUT_CHARS_MAX
-              ? "... " + line.substring(line.length() - OUTPUT_CHARS_MAX)
+              // Drops a word that is cut off, since the masker would not know the end of a secret.
+              ? "... " + line.substring(line.length() - OUTPUT_CHARS_MAX).replaceFirst("^\\S* ", "")
               : line;
-      return new FinishedCommand(command, exitCode == 0 ? "" : "exit code " + exitCode, tail);
+      return new FinishedCommand(
+          command, exitCode == 0 ? "" : "exit code " + exitCode, tail, answer);
+    }
+
+    static FinishedCommand failed(String command, String problem) {
+      return new FinishedCommand(command, problem, /* output= */ "", /* answer= */ "");
     }
 
     boolean succeeded() {

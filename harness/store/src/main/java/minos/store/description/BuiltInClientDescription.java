@@ -73,9 +73,15 @@ public record BuiltInClientDescription(
               return new DriverSettings.Server(server.node(), address.fill(values));
             })
             .toList();
+    Map<String, String> kept = servers.getFirst().keptValues();
     return protocol.driver(
         new DriverSettings(
-            driverServers, user, password, store.isolation(), store.clients().connection(), prefix),
+            driverServers,
+            new TextTemplate(user).fillPartially(kept).text(),
+            new TextTemplate(password).fillPartially(kept).text(),
+            store.isolation(),
+            store.clients().connection(),
+            prefix),
         time);
   }
 }

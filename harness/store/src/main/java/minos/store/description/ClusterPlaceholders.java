@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 import minos.store.request.PlaceholderValues;
 import minos.store.request.Placeholders;
@@ -80,6 +81,7 @@ public record ClusterPlaceholders(
     // References to a node, such as {n1.address}.
     for (ServerLocation each : asSeenByPeers) {
       scalars.put(each.node() + ".address", each.address());
+      scalars.put(each.node() + "." + Placeholders.DATA, each.dataFolder().toString());
       each.ports()
           .forEach((portName, number) -> scalars.put(each.node() + "." + portName, "" + number));
     }
@@ -111,6 +113,12 @@ public record ClusterPlaceholders(
     // The server's own ports take precedence over cluster values of the same name.
     scalars.keySet().removeAll(asSeenByPeers(node).ports().keySet());
     return new PlaceholderValues(scalars, lists);
+  }
+
+  /** Makes a value available to all later steps and requests, as {@code {kept.NAME}}. */
+  public void keep(String name, String value) {
+    Stream.concat(asSeenByPeers.stream(), asSeenFromMinos.stream())
+        .forEach(server -> server.keptValues().put(Placeholders.KEPT_PREFIX + name, value));
   }
 
   /** The name that other servers use for a server. */

@@ -104,7 +104,8 @@ public record ServerDescription(
             program.environment.values().stream(),
             program.prepare.stream(),
             files.templates().stream()
-                .flatMap(file -> FileTemplate.placeholders(file.text()).stream()))
+                .flatMap(file -> file.texts().stream())
+                .flatMap(text -> FileTemplate.placeholders(text).stream()))
         .flatMap(stream -> stream);
   }
 

@@ -12,10 +12,11 @@ import minos.store.request.TextTemplate;
 import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
+import minos.yaml.YamlNode;
 
 /**
  * Parses {@code templates} in a store description. Each entry maps a file to create for the server
- * (the target) to a source file or inline content.
+ * (the target) to a source file or inline content, or to a list with one for each server.
  */
 record FileTemplateParser(DescriptionContext context, List<String> knownPlaceholders) {
   static final String KEY = "templates";
@@ -40,20 +41,26 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
               "is not the name of a file in {data}, such as store.conf; only containers can have"
                   + " files elsewhere");
         }
-        templates.add(new FileTemplate(target, loadContent(section, target)));
+        List<String> unused = section.strings(target); // throws unless there are texts
+        templates.add(
+            new FileTemplate(
+                target,
+                section.elements(target).stream()
+                    .map(it -> loadContent(section, target, it))
+                    .toList()));
       }
     }
     return templates;
   }
 
-  private String loadContent(YamlFields section, String target) {
-    String source = section.requiredString(target, /* example= */ "store.conf.in");
+  private String loadContent(YamlFields section, String target, YamlNode node) {
+    String source = node.text();
     boolean isMultiline = source.contains("\n");
     boolean isSingleWord = source.matches("[\\w./@~-]+");
     boolean namesFile = !isMultiline && (isSingleWord || Files.exists(context.resolveFile(source)));
     if (!namesFile) {
-      // A multiline YAML block begins on the line after its key.
-      int firstLine = section.line(target) + (isMultiline ? 1 : 0);
+      // A multiline YAML block begins on the line after its "|".
+      int firstLine = node.line() + (isMultiline ? 1 : 0);
       return fillAndValidate(section.file(), firstLine, source + "\n");
     }
     Path file = context.resolveFile(source);

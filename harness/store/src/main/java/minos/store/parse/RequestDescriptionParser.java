@@ -196,7 +196,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
                 ? Optional.of(answerPatterns(section, Op.MISMATCH))
                 : Optional.empty(),
             answerPatterns(section, "absent"),
-            valueLocator(section, knownPlaceholders),
+            valueLocator(section, "value", knownPlaceholders),
             section.has("http")
                 ? section.stringMatching(
                     ValueVersions.KEY,
@@ -329,12 +329,12 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         .map(text -> section.compileRegex(key, AnswerPattern.withQuotedId(text), Pattern.DOTALL));
   }
 
-  private static Optional<RequestDescription.ValueLocator> valueLocator(
-      YamlFields section, List<String> knownPlaceholders) {
+  static Optional<RequestDescription.ValueLocator> valueLocator(
+      YamlFields section, String key, List<String> knownPlaceholders) {
     List<String> allowedPlaceholders =
         knownPlaceholders.contains("key") ? List.of("key", "value") : List.of("value");
     Optional<TextTemplate> template =
-        Placeholders.optionalTemplate(section, "value", allowedPlaceholders);
+        Placeholders.optionalTemplate(section, key, allowedPlaceholders);
     if (template.isEmpty()) {
       return Optional.empty();
     }
@@ -342,7 +342,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
     // Allowed are a JSON pointer, "|base64" alone, and a string that contains {value}.
     if (!text.matches("/.*|\\|base64|.*\\{value}.*")) {
       throw section.error(
-          "value", "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
+          key, "is not a JSON pointer such as /kvs/0/value, nor a text such as 'is {value}'");
     }
     TextTemplate locator = new TextTemplate(text.replaceFirst("\\|base64$", ""));
     return Optional.of(

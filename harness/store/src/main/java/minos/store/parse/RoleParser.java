@@ -192,7 +192,7 @@ record RoleParser(
   }
 
   private Draft draft(YamlFields rolesSection, String name) {
-    if (!name.matches("[A-Za-z0-9][\\w.-]*") || List.of("env", "var").contains(name)) {
+    if (!name.matches("[A-Za-z0-9][\\w.-]*") || List.of("env", "var", "kept").contains(name)) {
       throw rolesSection.error(name, "is not a name for a role; use letters, digits and -");
     }
     YamlFields roleFields = ownFields(rolesSection, name);

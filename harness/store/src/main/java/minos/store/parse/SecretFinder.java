@@ -78,6 +78,9 @@ final class SecretFinder {
           previous = element instanceof YamlNode.Scalar scalar ? scalar.text() : "";
         }
       }
+      // In "keep: {token: /root_token}", the value says where the token will be.
+      case YamlNode.Mapping locators
+          when key.equals(SetupParser.KEEP) && List.of("", SetupParser.KEY).contains(section) -> {}
       case YamlNode.Mapping mapping ->
           mapping.entries().forEach((name, entry) -> search(key, name, entry.value(), secrets));
     }

@@ -2,8 +2,6 @@ package minos.store.parse;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,6 @@ import minos.secret.Masker;
 import minos.store.compose.ComposeService;
 import minos.store.description.Promises;
 import minos.store.description.RoleDescription;
-import minos.store.description.SetupStep;
 import minos.store.description.StartOrder;
 import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
@@ -37,10 +34,14 @@ import minos.yaml.YamlParser;
 /** Parses a store description; reports each mistake with its line and how to correct it. */
 public final class StoreDescriptionParser {
   private static final String NAME_REGEX = "[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}";
-  private static final String SETUP = "setup";
   private static final List<String> KEYS =
       Stream.of(
-              List.of("name", DescriptionVariables.KEY, RoleParser.KEY, RoleParser.CLIENTS, SETUP),
+              List.of(
+                  "name",
+                  DescriptionVariables.KEY,
+                  RoleParser.KEY,
+                  RoleParser.CLIENTS,
+                  SetupParser.KEY),
               RoleParser.SERVER_KEYS,
               ComposeSelectionParser.KEYS,
               ClientDescriptionParser.KEYS,
@@ -138,7 +139,8 @@ public final class StoreDescriptionParser {
     roles.stream()
         .flatMap(role -> role.versions().all().stream())
         .flatMap(version -> version.server().files().templates().stream())
-        .forEach(template -> Masker.learn(SecretFinder.inText(/* key= */ "", template.text())));
+        .flatMap(template -> template.texts().stream())
+        .forEach(template -> Masker.learn(SecretFinder.inText(/* key= */ "", template)));
     StoreDescription.Source source =
         new StoreDescription.Source(
             root.file(), text, context.folder(), context.variables().values());
@@ -154,7 +156,8 @@ public final class StoreDescriptionParser {
             roles,
             clients,
             promises,
-            setup(clients),
+            new SetupParser(root, context, roles, role -> commonPlaceholders(role::equals))
+                .parse(clients),
             new StoreProfile(
                 ServerLogFormatParser.parseFormat(root),
                 ServerLogFormatParser.parseLogLineRules(root),
@@ -198,54 +201,6 @@ public final class StoreDescriptionParser {
 
   private static List<String> ports(RoleDescription role) {
     return role.server().ports().stream().map(ServerPort::name).toList();
-  }
-
-  private List<SetupStep> setup(StoreClients clients) {
-    List<SetupStep> steps = new ArrayList<>();
-    List<String> runningRoles =
-        roles.stream()
-            .filter(role ->
-                role.nodeRole().use() != NodeRole.Use.SPARE && !role.startup().isOneOffJob())
-            .map(RoleDescription::name)
-            .toList();
-    for (YamlFields step : root.sections(SETUP)) {
-      step.requireKnownKeys(
-          "role", "each", "workload", "within", "command", "http", "grpc", "headers", "body", "ok");
-      if (step.has("ok") && !step.has("http") && !step.has("grpc")) {
-        throw step.error(
-            "ok", "is only for 'http' and 'grpc'; a command succeeds with the exit code 0");
-      }
-      String roleName =
-          step.string("role").isPresent()
-              ? validatedNames(step, "role", /* kind= */ "role", runningRoles).getFirst()
-              : roles.stream()
-                  .filter(role -> role.nodeRole().servesClients())
-                  .findFirst()
-                  .orElseThrow()
-                  .name();
-      boolean hasMemberTemplate =
-          roles.stream()
-              .anyMatch(role ->
-                  role.name().equals(roleName) && role.server().memberTemplate().isPresent());
-      List<String> knownPlaceholders =
-          commonPlaceholders(role -> role.name().equals(roleName))
-              .namesForCommand(hasMemberTemplate);
-      steps.add(
-          new SetupStep(
-              step.location(),
-              roleName,
-              step.flag("each"),
-              context.requestParser().setupStep(step, knownPlaceholders),
-              ServerDescriptionParser.parseDuration(step, "within", Duration.ZERO),
-              step.has("workload")
-                  ? validatedNames(
-                      step,
-                      "workload",
-                      /* kind= */ "workload",
-                      StoreWorkloads.allNames(clients).toList())
-                  : List.of()));
-    }
-    return steps;
   }
 
   private void requireWorkload(StoreDescription store) {

@@ -13,8 +13,9 @@ import minos.host.ServerFile;
  * and <code>{{name}}</code> becomes <code>{name}</code>.
  *
  * @param target a path in the data folder, or an absolute path in a container
+ * @param texts one for each server of a role; the remaining servers have the last
  */
-public record FileTemplate(String target, String text) {
+public record FileTemplate(String target, List<String> texts) {
   /**
    * Matches an escaped <code>{{name}}</code>, or a placeholder such as <code>{members|;}</code>.
    */
@@ -33,9 +34,15 @@ public record FileTemplate(String target, String text) {
         .toList();
   }
 
+  /** A template that gives exactly this text. */
+  public static String escape(String text) {
+    return BRACES.matcher(text).replaceAll(match -> "{$0}");
+  }
+
   public String fill(Map<String, String> values) {
+    int numberInRole = Integer.parseInt(values.getOrDefault(Placeholders.INDEX, "1"));
     return BRACES
-        .matcher(text)
+        .matcher(texts.get(Math.min(numberInRole, texts.size()) - 1))
         .replaceAll(match ->
             Matcher.quoteReplacement(
                 match.group("literal") != null
@@ -51,6 +58,6 @@ public record FileTemplate(String target, String text) {
     return new ServerFile(
         dataFolder.resolve(target),
         () -> fill(values.asStrings()).getBytes(StandardCharsets.UTF_8),
-        /* isExecutable= */ text.startsWith("#!"));
+        /* isExecutable= */ texts.getFirst().startsWith("#!"));
   }
 }

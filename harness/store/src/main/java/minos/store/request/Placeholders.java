@@ -44,6 +44,9 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   /** The suffix that lists a port on all servers of a role, as in {@code {client.all}}. */
   public static final String ALL_SUFFIX = ".all";
 
+  /** The prefix for a value that a step of {@code setup} keeps, as in {@code {kept.token}}. */
+  public static final String KEPT_PREFIX = "kept.";
+
   public static final String IP = "ip";
 
   /** The number of a server within its role; {@code {number}} counts across all roles. */
@@ -91,7 +94,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
 
   /** The placeholders for a specific node, such as {@code n2.peer}. */
   public Stream<String> namesForNode(String node) {
-    return Stream.concat(Stream.of("address"), ports.stream())
+    return Stream.concat(Stream.of("address", DATA), ports.stream())
         .map(placeholder -> node + "." + placeholder);
   }
 
@@ -140,7 +143,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
 
   /** The values of the placeholders for a server. */
   public static Map<String, String> values(ServerLocation server) {
-    Map<String, String> values = new HashMap<>();
+    Map<String, String> values = new HashMap<>(server.keptValues());
     values.put("id", server.node());
     values.put("number", String.valueOf(server.number()));
     values.put("address", server.address());

@@ -98,6 +98,17 @@ public record RequestDescription(
       return matcher.find() ? TextNode.valueOf(matcher.group(1).strip()) : JSON.missingNode();
     }
 
+    /** The value as a string; empty if the answer has none. */
+    public Optional<String> findString(String answer) {
+      try {
+        return Optional.of(findInText(answer, /* key= */ null))
+            .filter(it -> it.isValueNode() && !it.isNull() && !it.asText().isEmpty())
+            .map(it -> base64 ? Base64Text.decode(it.asText()) : it.asText());
+      } catch (JsonProcessingException | IllegalArgumentException e) {
+        return Optional.empty();
+      }
+    }
+
     JsonNode findInJson(JsonNode answer, @Nullable Object key) {
       return answer.at(pointer.fill(Map.of("key", String.valueOf(key))));
     }

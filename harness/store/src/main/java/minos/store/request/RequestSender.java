@@ -262,15 +262,18 @@ public final class RequestSender implements AutoCloseable {
         body);
   }
 
-  private static Map<String, String> filledHeaders(
+  /** Fills in the placeholders that headers may have. */
+  public static Map<String, String> filledHeaders(
       Map<String, String> headers, Map<String, String> placeholders) {
     if (headers.isEmpty()) {
       return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     }
-    Map<String, String> values = new HashMap<>();
-    for (String name : RequestTemplate.HEADER_PLACEHOLDERS) {
-      values.computeIfAbsent(name, placeholders::get);
-    }
+    Map<String, String> values = new HashMap<>(placeholders);
+    values
+        .keySet()
+        .removeIf(name ->
+            !RequestTemplate.HEADER_PLACEHOLDERS.contains(name)
+                && !name.startsWith(Placeholders.KEPT_PREFIX));
     values.putIfAbsent(Placeholders.REQUEST_ID, "");
     Map<String, String> filled = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.forEach(

@@ -84,8 +84,16 @@ public record TextTemplate(String text, boolean isScript) {
    */
   public Set<String> placeholders() {
     return names()
-        .filter(name -> !isEnvVariable(name))
+        .filter(name -> !isEnvVariable(name) && !name.startsWith(Placeholders.KEPT_PREFIX))
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** The names in placeholders such as {@code {kept.token}}. */
+  public List<String> keptNames() {
+    return names()
+        .filter(name -> name.startsWith(Placeholders.KEPT_PREFIX))
+        .map(name -> name.substring(Placeholders.KEPT_PREFIX.length()))
+        .toList();
   }
 
   /** The referenced environment variables that are set, with their values. */

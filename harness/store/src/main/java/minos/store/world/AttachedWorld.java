@@ -122,6 +122,9 @@ public final class AttachedWorld implements StoreWorld {
 
       @Override
       public void expectExits(Pattern pattern) {}
+
+      @Override
+      public void onLaunch(Runnable listener) {}
     }
 
     @Override

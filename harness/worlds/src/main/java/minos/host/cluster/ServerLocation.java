@@ -29,6 +29,7 @@ import java.util.function.IntPredicate;
  *     there is no relay
  * @param optionalPorts the names of ports that the server need not open
  * @param localhostOnlyPorts the names of ports bound only to 127.0.0.1; known after the start
+ * @param keptValues what the steps that set the cluster up have handed on, by placeholder
  */
 public record ServerLocation(
     String node,
@@ -39,7 +40,8 @@ public record ServerLocation(
     Map<String, Integer> ports,
     Map<String, Integer> relayPorts,
     Set<String> optionalPorts,
-    Set<String> localhostOnlyPorts) {
+    Set<String> localhostOnlyPorts,
+    Map<String, String> keptValues) {
   public static final String LOCALHOST = "127.0.0.1";
 
   /** A source address with a special meaning: the socket is left unbound, so the OS chooses. */
@@ -64,7 +66,8 @@ public record ServerLocation(
         ports,
         relayPorts,
         optionalPorts,
-        /* localhostOnlyPorts= */ ConcurrentHashMap.newKeySet());
+        /* localhostOnlyPorts= */ ConcurrentHashMap.newKeySet(),
+        /* keptValues= */ new ConcurrentHashMap<>());
   }
 
   public ServerLocation withIp(String newIp) {
@@ -77,7 +80,8 @@ public record ServerLocation(
         ports,
         relayPorts,
         optionalPorts,
-        localhostOnlyPorts);
+        localhostOnlyPorts,
+        keptValues);
   }
 
   /**
