@@ -21,7 +21,7 @@ public record ObjectChanges(Collection<Operation> operations) {
   public static final int MISSES_OF_LOST_WRITE = 8;
 
   /** Gives a cache time to expire, and a replica time to catch up. */
-  private static final long AGE_OF_LOST_WRITE_NANOS = 1_000_000_000;
+  public static final long AGE_OF_LOST_WRITE_NANOS = 1_000_000_000;
 
   private static final Set<String> CHANGES =
       Set.of("write", "put", "cas", "delete", "add", "append");

@@ -223,11 +223,13 @@ final class BallastReadBack implements AutoCloseable {
       if (misses.isEmpty()) {
         return false;
       }
-      if (misses.size() == MISSES_OF_LOST_KEY) {
-        lost = Optional.of(misses.getFirst().repeatedBy(misses));
-        return false;
+      if (misses.size() < MISSES_OF_LOST_KEY) {
+        return ++keysByMisses[misses.size()] <= KEYS_MAX / misses.size();
       }
-      return ++keysByMisses[misses.size()] <= KEYS_MAX / misses.size();
+      if (misses.getLast().missesOldChange()) {
+        lost = Optional.of(misses.getFirst().repeatedBy(misses));
+      }
+      return lost.isEmpty();
     }
 
     /** A key that no node has returned rightly, with its last reads. */

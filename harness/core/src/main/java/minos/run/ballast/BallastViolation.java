@@ -66,6 +66,14 @@ record BallastViolation(
     return rule == Rule.LOST;
   }
 
+  /**
+   * Whether the change that the read has missed is too old for a cache or a lag to explain that.
+   */
+  boolean missesOldChange() {
+    return read.startNanos() - changes.getLast().call().endNanos()
+        >= ObjectChanges.AGE_OF_LOST_WRITE_NANOS;
+  }
+
   BallastViolation withRemark(String remark) {
     return with(remark, repetitions);
   }

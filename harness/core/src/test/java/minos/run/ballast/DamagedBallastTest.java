@@ -1,6 +1,7 @@
 package minos.run.ballast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -15,7 +16,9 @@ import minos.cluster.Client.Completion;
 import minos.cluster.StateRequest;
 import minos.generate.Seed;
 import minos.history.Op;
+import minos.history.Operation;
 import minos.outcome.Finding;
+import minos.outcome.ObjectChanges;
 import minos.outcome.RunCheck;
 import minos.run.BallastLimits;
 import minos.run.RunPlan;
@@ -73,6 +76,18 @@ class DamagedBallastTest {
         findings::toString);
   }
 
+  @Test
+  void is_called_lost_only_with_reads_that_prove_it_however_young_the_write() {
+    Finding lost =
+        findingsIfLongValuesBecome(text -> null, Duration.ofMillis(500)).stream()
+            .filter(it -> it.summary().contains("so it was lost"))
+            .findFirst()
+            .orElseThrow();
+
+    List<Operation> core = lost.evidence().counterexample().orElseThrow().core();
+    assertFalse(new ObjectChanges(core).readsThatProveLossOf(core.getFirst()).isEmpty());
+  }
+
   private static String flipped(String text) {
     return text.substring(0, 50) + "#" + text.substring(51);
   }
@@ -83,8 +98,13 @@ class DamagedBallastTest {
 
   private static List<Finding> findingsIfLongValuesBecome(
       Function<String, @Nullable String> change) {
+    return findingsIfLongValuesBecome(change, Duration.ofSeconds(2));
+  }
+
+  private static List<Finding> findingsIfLongValuesBecome(
+      Function<String, @Nullable String> change, Duration length) {
     SimulatedMapRun run = new SimulatedMapRun();
-    run.length = Duration.ofSeconds(2);
+    run.length = length;
     run.routesClients = true;
     run.system.distortion =
         (op, done) ->

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -143,7 +144,8 @@ class CallTrapTest {
   }
 
   private static ErrorPathTable.State stateOf(ErrorPath path, SeenPoints points) {
-    return ErrorPathTable.of(points.errorPaths().stream(), List.of()).states().get(path);
+    return Objects.requireNonNull(
+        ErrorPathTable.of(points.errorPaths().stream(), List.of()).states().get(path));
   }
 
   private static SeenPoints pointsSeenTwice(ErrorPathCounts counts, String... kinds) {
