@@ -320,6 +320,6 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
   /** Creates the schedule that injects these faults. */
   public FaultSchedule schedule() {
-    return ScriptSchedule.of(this);
+    return ScriptRounds.schedule(this);
   }
 }

@@ -48,6 +48,11 @@ record RoundPosition(
         trigger);
   }
 
+  /** A step that ends at this time, however long the actions before it have taken. */
+  RoundStep waitUntil(long nanos) {
+    return new RoundStep.WaitUntil(nanos - nanosSpentInActions);
+  }
+
   RoundPosition withSteps(List<RoundStep> newSteps) {
     return before(newSteps, trigger);
   }

@@ -9,8 +9,8 @@ import minos.model.Next;
 
 /**
  * Runs rounds of faults in sequence, drawing each when the previous round ends. A round is a list
- * of steps: waits, and actions that inject or heal. Every {@link SchedulePattern} uses this
- * schedule. A parameter {@code nanos} is the current time.
+ * of steps: waits, and actions that inject or heal. Named schedules, scripts and scenarios all use
+ * it. A parameter {@code nanos} is the current time.
  *
  * @param electionTime how long the store takes to elect a leader; the unit of many waits
  * @param view what the run has observed of the store so far
@@ -46,6 +46,11 @@ record RoundSchedule(
   }
 
   @Override
+  public long shiftNanos() {
+    return rounds.shiftNanos();
+  }
+
+  @Override
   public Next next(long nanos) {
     if (position.stepStartNanos().isEmpty()) {
       return withPosition(position.startStepAt(nanos)).next(nanos);
@@ -64,6 +69,7 @@ record RoundSchedule(
     StoreWaits waits = new StoreWaits(view, electionTime, stepStart);
     return switch (position.remainingSteps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
+      case RoundStep.AwaitBetween await -> await(await, nanos);
       case RoundStep.AwaitArmedFault() -> awaitArmedFault(waits, nanos);
       case RoundStep.WaitElectionTimes(double elections, long minFaultAgeNanos) ->
           waitUntil(
@@ -104,6 +110,16 @@ record RoundSchedule(
     }
     var trigger = new FaultTrigger(StoreEvent.Kind.ARMED_CALL, nanos - position.lastActionNanos());
     return withPosition(position.afterWait(Optional.of(trigger))).next(nanos);
+  }
+
+  private Next await(RoundStep.AwaitBetween await, long nanos) {
+    if (await.hasCome().test(view)) {
+      var trigger = new FaultTrigger(await.event(), nanos - await.sinceNanos());
+      return withPosition(position.afterWait(Optional.of(trigger))).next(nanos);
+    }
+    return nanos < await.deadlineNanos()
+        ? new Next.WaitForEvent(await.event(), await.deadlineNanos(), this)
+        : withPosition(position.afterWait(/* event= */ Optional.empty())).next(nanos);
   }
 
   private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {

@@ -1,6 +1,7 @@
 package minos.fault.schedule;
 
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
 
@@ -27,6 +28,11 @@ sealed interface RoundStep {
   }
 
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
+
+  /** Waits for an event whose limits a script has set; times are since the run began. */
+  record AwaitBetween(
+      StoreEvent.Kind event, long sinceNanos, long deadlineNanos, Predicate<StoreView> hasCome)
+      implements RoundStep {}
 
   /**
    * Waits until the armed fault (one that awaits a system call in the background) fires, or until

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Draws the rounds (short sequences of waits, injections and healings) of a {@link RoundSchedule},
- * as configured by a {@link SchedulePattern}. Immutable.
+ * as a {@link SchedulePattern} or a {@link FaultScript} says. Immutable.
  */
 interface Rounds {
   /** The steps of one round, and the source of the later rounds. */
@@ -25,5 +25,10 @@ interface Rounds {
   /** Whether the rounds depend on what the store does, and so need a current view of it. */
   default boolean reactsToStore() {
     return false;
+  }
+
+  /** See {@link FaultSchedule#shiftNanos}. */
+  default long shiftNanos() {
+    return 0;
   }
 }

@@ -25,24 +25,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A script whose fault waits for an event")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class ScriptScheduleTest {
+class ScriptRoundsTest {
 
   private static final long SECOND = 1_000_000_000;
 
   /** The kill has waited from second 4 to 5. */
-  private static final FaultSchedule SCHEDULE =
+  private static final FaultScript SCRIPT =
       new FaultScript(
-              "test",
-              List.of(
-                  new FaultScript.Entry(
-                      Fault.byLabel("kill-leader").orElseThrow(),
-                      5 * SECOND,
-                      OptionalLong.of(7 * SECOND),
-                      Optional.of(new FaultTrigger(Kind.LEADER, SECOND)))))
-          .schedule();
+          "test",
+          List.of(
+              new FaultScript.Entry(
+                  Fault.byLabel("kill-leader").orElseThrow(),
+                  5 * SECOND,
+                  OptionalLong.of(7 * SECOND),
+                  Optional.of(new FaultTrigger(Kind.LEADER, SECOND)))));
 
   private static Next at(long nanos, long electedNanos) {
-    return SCHEDULE
+    return SCRIPT
+        .schedule()
         .withView(
             new StoreView(
                 Roles.singleRole(List.of()),
@@ -59,7 +59,6 @@ class ScriptScheduleTest {
   @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
   void asks_for_another_round_if_it_repeats_and_a_fault_was_not_observed(
       boolean repeats, boolean isUntested, boolean asks) {
-    ScriptSchedule first = (ScriptSchedule) SCHEDULE;
     List<NamedFaults> untested =
         isUntested ? List.of(new NamedFaults("kill", BuiltInFaultType.KILL.faults())) : List.of();
     var coverage =
@@ -73,13 +72,23 @@ class ScriptScheduleTest {
             SECOND,
             coverage,
             FaultBounds.NONE);
-    var script = new FaultScript("test", first.script().entries(), repeats);
+    FaultSchedule schedule = new FaultScript("test", SCRIPT.entries(), repeats).schedule();
 
-    var afterRound =
-        new ScriptSchedule(
-            script, first.steps(), first.steps().size(), 0, NodeMapping.IDENTITY, view);
+    long nanos = 0;
+    for (int actions = 0; actions < 2; nanos += SECOND) {
+      schedule =
+          switch (schedule.withView(view).next(nanos)) {
+            case Next.Begin begin -> {
+              actions++;
+              yield begin.remaining();
+            }
+            case Next.WaitForTime wait -> wait.remaining();
+            case Next.WaitForEvent wait -> wait.remaining();
+            case Next.Done done -> throw new AssertionError("the script has ended early");
+          };
+    }
 
-    assertEquals(asks, afterRound.hasPendingFaults());
+    assertEquals(asks, schedule.withView(view).hasPendingFaults());
   }
 
   @Test
