@@ -76,7 +76,7 @@ class Failure:
         if "shrink" not in steps:
             return cells
         cells.append(f"shrink {self.minos(launcher, 'shrink', 'shrink', run, '--budget', '90s', *into)}")
-        scenario = max(results.glob("*/*/scenario.json"), key=os.path.getmtime, default=None)
+        scenario = max(results.glob("*/2*/scenario.json"), key=os.path.getmtime, default=None)
         if scenario is None:
             return cells
         stored = json.loads(scenario.read_text())
