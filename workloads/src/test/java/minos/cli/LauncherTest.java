@@ -146,6 +146,9 @@ class LauncherTest extends LauncherFixture {
     "run --system x --rate 5000, true",
     "suite store-gate --system x, false",
     "suite smoke, true",
+    "suite stores.yaml, false",
+    "shrink simulated, true",
+    "shrink real, false",
     "trace latest, false",
     "check small, false",
     "check small --model register, false",
@@ -156,6 +159,9 @@ class LauncherTest extends LauncherFixture {
   })
   void keeps_C2_for_what_may_take_long(String command, boolean hasC2) throws Exception {
     write("small", "x");
+    write("stores.yaml", "defaults: {program: minos.yaml}");
+    write("results/simulated/run.json", "  \"in\" : \"sim\",");
+    write("results/real/run.json", "  \"in\" : \"process\",");
     write("large", "x".repeat(3_000_000));
 
     String said = said(start("", "sh", "-c", unpack().resolve("bin/minos") + " " + command));

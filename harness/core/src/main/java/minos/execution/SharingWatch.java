@@ -33,8 +33,10 @@ final class SharingWatch {
   /** During the trial. A file may be open for only a moment. */
   private static final Duration FILE_INTERVAL = Duration.ofMillis(5);
 
-  /** Afterwards. A look costs milliseconds, which the servers need. */
-  private static final Duration LATER_INTERVAL = Duration.ofSeconds(1);
+  /** Afterwards. A look at the sockets costs tens of milliseconds, which the servers need. */
+  private static final Duration LATER_INTERVAL = Duration.ofSeconds(4);
+
+  private static final Duration LATER_FILE_INTERVAL = Duration.ofSeconds(1);
 
   private final Neighbourhood.Stay stay;
   private final List<Server> servers = new ArrayList<>();
@@ -121,7 +123,7 @@ final class SharingWatch {
         if (isOnTrial) {
           look(places, INTERVAL, intervals < TRIAL_INTERVALS ? FILE_INTERVAL : INTERVAL);
         } else {
-          look(places, LATER_INTERVAL, LATER_INTERVAL);
+          look(places, LATER_INTERVAL, LATER_FILE_INTERVAL);
         }
         intervals += isServing ? 1 : 0;
       }
