@@ -60,7 +60,7 @@ class Failure:
                 break
             self.minos(
                 launcher, "find", "run", "--program", str(HERE / self.store / "minos.yaml"),
-                "--nodes", nodes, "--seed", str(seed), "--fail-fast", "--results", str(found),
+                "--nodes", nodes, "--seed", str(seed), "--fail-fast", "--check-nodes", "--results", str(found),
             )  # fmt: skip
         return failed_run(found)
 

@@ -153,7 +153,7 @@ class NoPassBesideViolationTest {
     assertTrue(minos(0, "", replayOf(test, pause)).endsWith("fixed\n"));
     assertTrue(
         minos(2, "", replayOf(test, pause.lastingUntil(Set.of(StoreEvent.Kind.LEADER))))
-            .contains("had no election"));
+            .contains("lacked a fault or an election"));
   }
 
   @Test

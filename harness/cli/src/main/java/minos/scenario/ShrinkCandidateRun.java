@@ -54,6 +54,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * @param rounds counts the rounds of all runs, also of those that were cut off
    * @param isBesideAccepted whether an accepted finding has shown. It could come first in every
    *     run, so runs no longer end at their first violation
+   * @param isMeasuring whether runs measure the rate of the result, which must then stay as it is
    */
   record Context(
       Test templateTest,
@@ -67,7 +68,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       Set<Signature> seenCauses,
       Set<Signature> seenBeside,
       AtomicInteger rounds,
-      AtomicBoolean isBesideAccepted) {
+      AtomicBoolean isBesideAccepted,
+      AtomicBoolean isMeasuring) {
     /**
      * Builds the test for a schedule. If the finding is a crash, enables {@code --check-nodes},
      * without which a crash is no violation.
@@ -117,7 +119,9 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     findings.stream()
         .filter(context.isAccepted())
         .forEach(it -> context.seenBeside().add(it.identity(context.workload().name())));
-    RunSchedule executed = schedule.executedPrefix(finished.history());
+    RunSchedule executed =
+        (context.isMeasuring().get() ? schedule : schedule.withoutMisses(finished.faults()))
+            .executedPrefix(finished.history());
     List<Long> wrongBallastNanos =
         finished.coverage().background().ballast().contradiction().stream()
             .map(BackgroundResults.BallastOperation::nanos)

@@ -81,7 +81,8 @@ public final class TimedSearch implements ShrinkSearch {
             ConcurrentHashMap.newKeySet(),
             ConcurrentHashMap.newKeySet(),
             new AtomicInteger(),
-            new AtomicBoolean(hasAccepted));
+            new AtomicBoolean(hasAccepted),
+            /* isMeasuring= */ new AtomicBoolean());
     this.trials =
         new RealTrials<>(
             isForSuite || hasAccepted ? original.asScenario() : original,
@@ -190,6 +191,7 @@ public final class TimedSearch implements ShrinkSearch {
   public Smallest finish(RunSchedule reduced) {
     context.otherFindingCount().set(0);
     context.rounds().set(0);
+    context.isMeasuring().set(true);
     RealTrials.Result<Optional<FinishedRun>> result = trials.measureResult();
     // As in a replay, a run that another finding has ended has neither failed nor passed. A suite
     // finds other bugs by itself.

@@ -1,5 +1,6 @@
 package minos.cluster;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -132,6 +133,13 @@ public record CallPoint(
     return "%s%s '%s'; hold %d ms; %s"
         .formatted(
             timing.prefix, isAfterCall ? "after" : "before", kind, holdMillis, action.label());
+  }
+
+  /** Whether the kind names a call and its file, and leaves no choice. */
+  public boolean namesOneCall() {
+    return !kind.startsWith(ANY_KIND_PREFIX)
+        && !kind.startsWith(NUMBERED_KIND_PREFIX)
+        && !List.of(REPEATED_WRITE, NEXT_WRITE).contains(kind);
   }
 
   public CallPoint withKind(String newKind) {

@@ -1,6 +1,7 @@
 package minos.results;
 
 import java.util.List;
+import java.util.Optional;
 import minos.check.Verdict;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultScript;
@@ -46,13 +47,18 @@ public record FinishedRun(
             && outcome.findings().stream().anyMatch(Finding::isSeenByClients));
   }
 
-  /** The rounds that count for a fix. One without the election that the failure needed does not. */
+  /**
+   * The rounds that count for a fix. One in which a fault hit nothing does not, nor one without the
+   * election that the failure needed.
+   */
   public int countedRounds() {
-    if (!isConclusive()) {
-      return 0;
+    Optional<FaultScript> script = info.test().faults().script();
+    if (!isConclusive() || script.isEmpty()) {
+      return isConclusive() ? 1 : 0;
     }
-    return info.test().faults().script().filter(FaultScript::awaitsElection).isPresent()
-        ? Math.min(wholeRounds(), coverage.leaderChanges().orElse(wholeRounds()))
-        : wholeRounds();
+    int rounds = script.get().roundsWithoutMiss(faults, wholeRounds());
+    return script.get().awaitsElection()
+        ? Math.min(rounds, coverage.leaderChanges().orElse(rounds))
+        : rounds;
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.cluster.Deployment;
@@ -18,6 +19,7 @@ import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
 import minos.fault.BuiltInFaultType;
+import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
@@ -353,6 +355,24 @@ public record RunSchedule(
             .orElse(0);
     boolean canTruncate = finalReads.isEmpty() && generatedLoadDuration.isEmpty();
     return canTruncate ? truncatedAt(lastStartNanos) : this;
+  }
+
+  /**
+   * Drops the faults of a round that hit nothing in the run with these records. They only take
+   * time, and would keep every round of a replay from counting.
+   */
+  public RunSchedule withoutMisses(List<FaultRecord> records) {
+    if (generatedLoadDuration.isEmpty() || faults.isEmpty()) {
+      return this;
+    }
+    List<FaultScript.Entry> inOrder =
+        faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::startNanos)).toList();
+    List<FaultScript.Entry> hits =
+        IntStream.range(0, records.size())
+            .filter(index -> !records.get(index).hitNoNode())
+            .mapToObj(index -> inOrder.get(index % inOrder.size()))
+            .toList();
+    return withFaults(faults.stream().filter(hits::contains).toList());
   }
 
   /** A copy with all events after the given time shifted earlier. */

@@ -100,7 +100,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     Tally tally = runs.tally;
     if (tally.missedRounds > 0) {
       console.say(
-          "%d of %d rounds had no election, unlike the failure, and do not count"
+          "%d of %d rounds lacked a fault or an election that the failure had, and do not count"
               .formatted(tally.missedRounds, tally.missedRounds + tally.passed.rounds()));
     }
     return tally;

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
@@ -220,6 +221,17 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    */
   public int roundsBegun(int faults) {
     return repeats ? Math.max(1, Math.ceilDiv(faults, entries.size())) : 1;
+  }
+
+  /** Of the first rounds of a run with these faults, how many had none that hit no node. */
+  public int roundsWithoutMiss(List<FaultRecord> faults, int rounds) {
+    long missed =
+        IntStream.range(0, Math.min(faults.size(), rounds * entries.size()))
+            .filter(index -> repeats && faults.get(index).hitNoNode())
+            .map(index -> index / entries.size())
+            .distinct()
+            .count();
+    return rounds - (int) missed;
   }
 
   /** Whether a round is only complete once another node leads. */

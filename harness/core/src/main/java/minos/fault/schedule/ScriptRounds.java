@@ -204,7 +204,11 @@ record ScriptRounds(
                 .renameNodes(name -> Optional.of(newMapping.resolve(name)))
                 .orElse(entry)
                 .fault();
-    return performing(new FaultAction.Inject(fault, position.trigger()), newMapping);
+    // The first round gives a rare call the time to come.
+    int round = actionsBegun / actions.size();
+    Fault aimed =
+        round == 0 ? fault : VanishedCall.aimAnew(fault, view.coverage().errorPaths(), round);
+    return performing(new FaultAction.Inject(aimed, position.trigger()), newMapping);
   }
 
   private DrawnRound performing(FaultAction action, NodeMapping newMapping) {

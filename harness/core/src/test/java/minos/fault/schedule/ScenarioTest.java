@@ -3,24 +3,33 @@ package minos.fault.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import minos.cluster.CallPoint;
+import minos.cluster.ErrorPath;
 import minos.cluster.FaultBounds;
 import minos.cluster.Roles;
+import minos.cluster.SeenErrorPath;
 import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
+import minos.fault.NodeChange;
 import minos.results.ScriptText;
+import minos.shrink.RunSchedule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A script that names its leaders")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -87,6 +96,75 @@ class ScenarioTest {
             "first: partition the leader n1 from the follower n2 and the follower n3, for 3.00 s",
             "1.00 s later: kill the follower n2 and the follower n3, for 1.00 s"),
         ScriptText.describe(new FaultScript("test", List.of(CUT, KILL))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rename snap after write, fsync snap after write, rename snap after write",
+    "rename snap after fsync, fsync snap after write, rename snap after fsync",
+    "write log after write, fsync snap after write, fsync snap after write"
+  })
+  void takes_the_most_similar_call_if_no_server_makes_its_own(
+      String one, String other, String expected) {
+    List<SeenErrorPath> seen =
+        Stream.of(one, other, "create log after fsync")
+            .map(it -> new ErrorPath(it, ErrorPath.Answer.KILL_BEFORE))
+            .map(it -> new SeenErrorPath(it, SeenErrorPath.Occasion.REPEATEDLY, 0, 0))
+            .toList();
+
+    for (int round = 1; round < 4; round++) {
+      assertEquals(
+          crashAt(expected),
+          VanishedCall.aimAnew(crashAt("rename snap after write"), Map.of("n2", seen), round));
+    }
+  }
+
+  private static Fault crashAt(String kind) {
+    return RoundBuilder.changing(
+        BuiltInFaultType.CRASH_AT_CALL,
+        "n1",
+        new NodeChange.AtCall(ErrorPath.Answer.KILL_BEFORE.at(kind, 0, CallPoint.Timing.NOW)));
+  }
+
+  @Test
+  void counts_no_round_in_which_a_fault_hit_nothing() {
+    FaultScript script = new FaultScript("test", List.of(CUT, KILL), /* repeats= */ true);
+    FaultRecord hit = killOf(List.of("n1"));
+    FaultRecord miss = killOf(List.of());
+
+    assertEquals(1, script.roundsWithoutMiss(List.of(miss, miss, hit, hit, hit, miss, miss), 3));
+  }
+
+  @Test
+  void is_shrunk_to_the_faults_that_hit_in_the_failed_run() {
+    var schedule =
+        new RunSchedule(
+            List.of(),
+            List.of(),
+            List.of(KILL, CUT),
+            3,
+            1,
+            1,
+            0,
+            Optional.empty(),
+            Optional.of(Duration.ofSeconds(9)));
+    FaultRecord hit = killOf(List.of("n1"));
+    FaultRecord miss = killOf(List.of());
+
+    assertEquals(List.of(KILL), schedule.withoutMisses(List.of(miss, hit, miss)).faults());
+    assertEquals(List.of(KILL, CUT), schedule.withoutMisses(List.of(miss, hit, hit)).faults());
+  }
+
+  private static FaultRecord killOf(List<String> nodes) {
+    return new FaultRecord(
+        KILL.fault(),
+        new FaultValue.Nodes(nodes),
+        0,
+        new FaultRecord.Proof(1L, List.of()),
+        FaultRecord.Proof.NONE,
+        List.of(),
+        FaultRecord.StoreAvailability.NONE,
+        FaultExposure.FULL);
   }
 
   /** The first actions in a store that always serves, and has one leader. */
