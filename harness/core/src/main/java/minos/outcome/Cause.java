@@ -64,7 +64,7 @@ public record Cause(
         "a follower answered without it", "a follower answered without the write", "reads"),
     SKIPPED(
         "a node received later writes, but not this one",
-        "a node received later writes from a holder of this one, but not this one",
+        "a node received later writes from one that had this write, but not this one",
         "catch-up, snapshots"),
     LEADER_LACKED_IT(
         "a node without it became leader",

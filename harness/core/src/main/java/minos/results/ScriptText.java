@@ -64,7 +64,7 @@ public final class ScriptText {
         + switch (event) {
           case LEADER -> "an election";
           case HEAL -> "a healing";
-          case ARMED_CALL -> "the call of an armed fault"; // the system call it waited for
+          case ARMED_CALL -> "the system call that another fault waits for";
           case FAILED_WRITE -> "a failed write";
           case UNSYNCED_WRITE -> "a write that no majority had synced";
           case LOCAL_READ -> "a read that no peer confirmed";

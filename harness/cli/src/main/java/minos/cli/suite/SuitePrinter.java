@@ -152,7 +152,7 @@ final class SuitePrinter {
                 report.formatCounts()
                     + (weak.isEmpty()
                         ? ""
-                        : "; accepted with a weak identity: " + String.join(", ", weak)),
+                        : "; quarantines that may hide other bugs: " + String.join(", ", weak)),
                 SuiteReport.formatDuration(report.wallTime()),
                 folder));
   }

@@ -120,7 +120,7 @@ public record SuiteDocument(
     List<Field> fields = new ArrayList<>();
     fields.add(new Field("fingerprint", TEXT, finding.fingerprint()));
     fields.add(new Field("nights", TEXT, text.trend()));
-    finding.quarantine().ifPresent(entry -> fields.add(new Field("accepted", TEXT, entry)));
+    finding.quarantine().ifPresent(entry -> fields.add(new Field("quarantine", TEXT, entry)));
     shrunkRun.apply(finding).ifPresent(run -> fields.add(new Field("shrunk", RUN, run)));
     text.nextSteps(report).forEach((label, line) -> fields.add(new Field(label, CODE, line)));
     Tone tone =

@@ -301,7 +301,7 @@ public final class Triage {
         .risenUnder(finding.key())
         .ifPresent(entry ->
             warnings.add(
-                "%s: accepted findings show far more often than before, so another bug may be behind %s. To accept that, too, change the entry's reason or date."
+                "%s: quarantined findings show far more often than before, so another bug may be behind %s. To accept that, too, change the entry's reason or date."
                     .formatted(entry.location(), fingerprint)));
     if (!wasQuarantined && findOwnQuarantine(failures).isEmpty()) {
       findCaseQuarantine(failures)

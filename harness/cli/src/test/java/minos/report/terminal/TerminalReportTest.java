@@ -43,7 +43,7 @@ class TerminalReportTest {
         NOT LINEARIZABLE · register key 3 · raft-kv x5 · partition,kill · seed 8123 · 4 ops (3 ok, 0 fail, 1 info)
           why     stale read on key 3: process 6 read 3 at 14.213 s, although process 2 wrote 4 at 13.880 s,
                   before that read began.
-          finding contradiction 6cb6ffd7: missing write (weak identity)
+          finding contradiction 6cb6ffd7: missing write (common to many bugs)
 
           the smallest contradiction, key 3
             from      to        process  node  op       result
@@ -71,7 +71,7 @@ class TerminalReportTest {
         text.contains(
             """
                       before that read began.
-              finding contradiction 6cb6ffd7: missing write (weak identity)
+              finding contradiction 6cb6ffd7: missing write (common to many bugs)
 
               the smallest contradiction, key 3
             """),

@@ -36,6 +36,9 @@ public record Signature(String reason, List<String> frames) {
 
   private static final int REASON_LENGTH_MAX = 200;
 
+  /** Part of stored fingerprints, so only {@link #describe} can say it in other words. */
+  private static final String WEAK_MARK = " (weak identity)";
+
   /** Turns {@code key k17 is missing in /tmp/n2/log} into {@code key N is missing in log}. */
   public static Signature of(String message, List<String> frames) {
     // First, since the masker would not recognize what the next steps leave of a secret.
@@ -69,11 +72,11 @@ public record Signature(String reason, List<String> frames) {
   }
 
   public Signature asWeak() {
-    return isWeak() ? this : new Signature(reason + " (weak identity)", frames);
+    return isWeak() ? this : new Signature(reason + WEAK_MARK, frames);
   }
 
   public boolean isWeak() {
-    return reason.endsWith(" (weak identity)");
+    return reason.endsWith(WEAK_MARK);
   }
 
   /** A hash of the signature, as eight hex digits. */
@@ -82,6 +85,7 @@ public record Signature(String reason, List<String> frames) {
   }
 
   public String describe() {
-    return frames.isEmpty() ? reason : reason + ", in " + String.join(", ", frames);
+    String text = reason.replace(WEAK_MARK, " (common to many bugs)");
+    return frames.isEmpty() ? text : text + ", in " + String.join(", ", frames);
   }
 }
