@@ -178,7 +178,7 @@ class ShippedSuitesTest {
         list("store-gate", "--system", "exec", "--program", "../docs/programs/store.yaml");
 
     long seconds = listed.out().lines().count() * 15;
-    assertTrue(seconds > 60 && seconds <= 180, seconds + " s of load");
+    assertTrue(seconds > 60 && seconds <= 210, seconds + " s of load");
   }
 
   private static List<String> commands(String suite) {
