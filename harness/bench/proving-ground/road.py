@@ -60,7 +60,7 @@ class Failure:
                 break
             self.minos(
                 launcher, "find", "run", "--program", str(HERE / self.store / "minos.yaml"),
-                "--nodes", nodes, "--seed", str(seed), "--fail-fast", "--results", str(found),
+                "--nodes", nodes, "--seed", str(seed), "--fail-fast", "--check-nodes", "--results", str(found),
             )  # fmt: skip
         return failed_run(found)
 
@@ -76,7 +76,7 @@ class Failure:
         if "shrink" not in steps:
             return cells
         cells.append(f"shrink {self.minos(launcher, 'shrink', 'shrink', run, '--budget', '90s', *into)}")
-        scenario = max(results.glob("*/*/scenario.json"), key=os.path.getmtime, default=None)
+        scenario = max(results.glob("*/2*/scenario.json"), key=os.path.getmtime, default=None)
         if scenario is None:
             return cells
         stored = json.loads(scenario.read_text())
