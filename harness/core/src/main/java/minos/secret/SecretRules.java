@@ -129,6 +129,13 @@ public final class SecretRules {
     return secrets;
   }
 
+  /** The secrets of a value that a step of {@code setup} keeps; no name makes it harmless. */
+  public static List<Secret> inKeptValue(String name, String value) {
+    List<Secret> secrets = new ArrayList<>();
+    add(name, value, secrets);
+    return secrets;
+  }
+
   /** Finds the passwords that a server prints with their names; it may have them from any file. */
   static void findPrinted(String output, List<Span> spans) {
     for (MatchResult match : PRINTED_PASSWORD.matcher(output).results().toList()) {

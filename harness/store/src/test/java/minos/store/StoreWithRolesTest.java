@@ -139,8 +139,8 @@ class StoreWithRolesTest {
           - role: keys
             before: db
             command: sleep 0.3; echo issue >>trace; printf '{"keys":["k%s"]}' 7hq-2zzw-91
-            keep: {key: /keys/0}
-          - {each: start, command: "echo unseal {id} {kept.key} >>trace"}
+            keep: {key-name: /keys/0}
+          - {each: start, command: "echo unseal {id} {kept.key-name} >>trace"}
         read: {command: "true"}
         write: {command: "false"}
         """;

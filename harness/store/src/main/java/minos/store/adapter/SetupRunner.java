@@ -157,7 +157,7 @@ final class SetupRunner implements AutoCloseable {
     for (Map.Entry<String, ValueLocator> kept : step.keptValues().entrySet()) {
       Optional<String> value = kept.getValue().findString(answer);
       if (value.isPresent()) {
-        Masker.learn(SecretRules.inReference(kept.getKey(), value.get()));
+        Masker.learn(SecretRules.inKeptValue(kept.getKey(), value.get()));
         probe.placeholders().keep(kept.getKey(), value.get());
       } else {
         missing.add(kept.getKey());
