@@ -82,7 +82,7 @@ record StoreTrialFaults(
         },
         role.serverSourceLine(node.name())
             + ": the command must also start a server whose {data} exists; move first steps to"
-            + " 'prepare', or leave 'kill' out of 'promises'");
+            + " 'prepare', give a step of 'setup' 'each: start', or leave 'kill' out of 'promises'");
   }
 
   private boolean tryPartition(String node) throws ClusterFailed {
@@ -107,7 +107,12 @@ record StoreTrialFaults(
     Optional<String> problem;
     try {
       perform(fault);
-      problem = isServing.holds() ? Optional.empty() : Optional.of("no write succeeded afterwards");
+      problem =
+          isServing.holds()
+              ? Optional.empty()
+              : Optional.of(
+                  "no write succeeded afterwards; if the store needs longer to elect a leader,"
+                      + " raise 'takeover'");
     } catch (FaultNotInjected e) {
       problem = Optional.of(String.valueOf(e.getMessage()));
     }
