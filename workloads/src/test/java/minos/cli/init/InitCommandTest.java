@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.cli.Console;
 import minos.cluster.StoreChoices;
-import minos.host.syscall.FileCallRecorder;
+import minos.host.syscall.ProgramRecorder;
 import minos.local.FreePorts;
 import minos.local.LocalProgram;
 import minos.store.StoreTrial;
@@ -66,6 +66,67 @@ class InitCommandTest {
               self.end_headers()
               self.wfile.write(body.encode())
       HTTPServer(("127.0.0.1", port), Handler).serve_forever()
+      """;
+
+  /**
+   * Reads its settings from a folder, and then overwrites them. Server 1 has the data; the others
+   * ask it. All are sealed until they get the key, and need a helper that has been enabled.
+   */
+  private static final String SEALED_SERVER =
+      """
+      import json, os, secrets, sys
+      from http.server import *
+      from urllib.request import Request, urlopen
+      file = sys.argv[1] + "/kv.json"
+      config, values = json.load(open(file)), {}
+      if "helper" in config:
+          urlopen(config["helper"] + "/get/enabled")
+          os.makedirs(config["data"], exist_ok=True)
+          json.dump(config, open(file, "w"), indent=1)
+      class Handler(BaseHTTPRequestHandler):
+          def do_GET(self):
+              _, f, key, *value = self.path.split("/")
+              status, body, token = 200, "ok", self.headers.get("Token", "")
+              if f == "init":
+                  open(config["data"] + "/key", "w").write(secrets.token_hex(9) + "a1")
+                  body = json.dumps({"token": open(config["data"] + "/key").read()})
+              elif f == "unseal":
+                  values["token"] = key
+              elif "helper" in config and values.get("token") != token:
+                  status = 403
+              elif "leader" in config:
+                  request = Request(config["leader"] + self.path, headers={"Token": token})
+                  try: body = urlopen(request).read().decode()
+                  except Exception as e: status = getattr(e, "code", 503)
+              elif f == "set":
+                  values[key] = value[0]
+              else:
+                  status, body = (200, values[key]) if key in values else (404, "")
+              self.send_response(status)
+              self.send_header("Content-Length", len(body))
+              self.end_headers()
+              self.wfile.write(body.encode())
+          do_POST = do_GET
+      HTTPServer(("127.0.0.1", config["port"]), Handler).serve_forever()
+      """;
+
+  private static final String SEALED_START =
+      """
+      set -e
+      mkdir h a b
+      echo '{"port": %1$d}' >h/kv.json
+      python3 kv.py h &
+      until curl -s -XPOST localhost:%1$d/set/enabled/yes; do sleep 0.1; done
+      common='"helper": "http://localhost:%1$d", "format": "{level}"'
+      echo '{"port": %2$d, "data": "db/one", '$common'}' >a/kv.json
+      echo '{"port": %3$d, "data": "db/two", '$common', "leader": "http://localhost:%2$d"}' >b/kv.json
+      python3 kv.py a &
+      python3 kv.py b &
+      for port in %2$d %3$d; do until curl -s localhost:$port/get/up; do sleep 0.1; done; done
+      curl -s -XPOST localhost:%2$d/init/now | cut -d'"' -f4 >token
+      for port in %2$d %3$d; do curl -s -XPOST localhost:$port/unseal/$(cat token); done
+      curl -s -H "Token: $(cat token)" localhost:%3$d/get/up
+      python3 -c 'from urllib.request import *; urlopen("http://localhost:%1$d/get/enabled"); open("mine", "w")'
       """;
 
   @TempDir private Path folder = Path.of(".");
@@ -211,7 +272,7 @@ class InitCommandTest {
     assertContains(description, "command: ", "also restart a server that has joined before?");
     assertContains(description, "start: {head-start: 3s}", "");
     assertContains(description, "ports: [client, {peer: '{client|+1}'}]", "");
-    if (FileCallRecorder.canWatch("")) {
+    if (ProgramRecorder.canWatch("")) {
       assertContains(description, "files: {log: '{data}/wal-*', snapshot: '{data}/state'}", "");
     }
     assertContains(description, "  value: /{key}", "");
@@ -228,7 +289,7 @@ class InitCommandTest {
   void copies_settings_that_servers_read_and_objects_to_data_that_stays_in_the_project()
       throws Exception {
     assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
-    assumeTrue(FileCallRecorder.canWatch(""));
+    assumeTrue(ProgramRecorder.canWatch(""));
     write("kv.conf", "sync always\n");
     write("unread.conf", "");
     write("kv.py", "open('kv.conf')\n" + SERVER.replace("sys.argv[3]", "sys.path[0] + '/db'"));
@@ -247,6 +308,40 @@ class InitCommandTest {
     assertTrue(
         description.contains("templates:\n  kv.conf: |2\n    sync always\nfiles"), description);
     assertContains(description, "  ok: {status: 200, has: '^\\s*\\Qok\\E", "");
+  }
+
+  @Test
+  @Tag("long")
+  void keeps_the_files_the_helper_and_the_steps_of_a_start_script_but_not_its_token()
+      throws Exception {
+    assumeTrue(LocalProgram.find("python3").isPresent(), "there is no python3 on the PATH");
+    assumeTrue(LocalProgram.find("curl").isPresent() && ProgramRecorder.canWatch(""));
+    write("kv.py", SEALED_SERVER);
+    int first = freePort();
+    write("start.sh", SEALED_START.formatted(freePort(), first, freePort()));
+    String curl = "curl -H \"Token: $(cat token)\" localhost:" + first;
+
+    int code =
+        run(
+            "--start=sh start.sh",
+            "--start=echo silent | curl -K - localhost:" + first + "/get/x",
+            "--write=" + curl + "/set/a/b",
+            "--read=" + curl + "/get/a");
+
+    // The trial succeeds only if the helper is enabled first, and n1 is unsealed after its restart.
+    String description = Files.readString(folder.resolve("minos.yaml"));
+    assertEquals(0, code, out + description);
+    assertContains(description, "    faults: none", "");
+    assertContains(description, "    before: server", "");
+    assertContains(description, "    keep: {\"token\":\"/token\"}", "");
+    assertContains(description, "    command: echo silent | curl", "{n1.client}/get/x");
+    assertContains(description, "  - each: start", "");
+    assertContains(
+        description, "          {\"port\": {client}, \"data\": \"{data}\"", "\"{{level}}\"}");
+    assertContains(description, "  # OPEN: is this step needed?", "/mine");
+    assertFalse(description.contains("/get/up"), description);
+    String token = Files.readString(folder.resolve("token")).strip();
+    assertFalse((description + out).contains(token), out + description);
   }
 
   private static int freePort() {

@@ -115,7 +115,8 @@ public final class InitCommand implements Callable<Integer> {
     String text;
     try {
       description = describe(folder.toRealPath());
-      Masker.learn(SecretRules.in(description.text()));
+      // In "keep: {token: /root_token}", the value says where the token will be.
+      Masker.learn(SecretRules.in(description.text().replaceAll("(?m)^[ #]*keep: \\{.*", "")));
       text = Masker.withReferences(description.text());
       Path unused = Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
     } catch (IOException e) {

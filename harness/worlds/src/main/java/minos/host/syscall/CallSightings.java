@@ -107,7 +107,7 @@ final class CallSightings {
       case RENAME -> files.rename(name, nameOf(fileCall.secondPath()));
       case LINK -> files.link(name, nameOf(fileCall.secondPath()));
       case UNLINK -> files.remove(name);
-      case ALLOCATE, MAP, DUPLICATE, MKDIR, SYMLINK, ASYNCHRONOUS, CONNECT -> {}
+      case ALLOCATE, MAP, DUPLICATE, MKDIR, SYMLINK, ASYNCHRONOUS, CONNECT, EXIT -> {}
     }
   }
 

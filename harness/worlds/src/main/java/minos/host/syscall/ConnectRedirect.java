@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
@@ -31,37 +32,51 @@ final class ConnectRedirect {
   static boolean tryRedirect(
       CallListener.Call call, Function<InetSocketAddress, OptionalInt> portMapping)
       throws IOException {
-    // The call is connect(socket, address, length).
-    int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
-    ByteBuffer address =
-        ByteBuffer.wrap(
-            Arrays.copyOf(call.readMemory(/* argIndex= */ 1, length), ADDRESS_BYTES_MAX));
+    ByteBuffer address = readAddress(call);
+    OptionalInt newPort = decode(address).map(portMapping).orElse(OptionalInt.empty());
+    if (newPort.isEmpty()) {
+      return false;
+    }
+    address.order(ByteOrder.BIG_ENDIAN).putChar(PORT_OFFSET, (char) newPort.getAsInt());
+    return call.withOwnDescriptor(
+            socket -> {
+              if (!isStreamSocket(socket)) {
+                return false;
+              }
+              int result = Libc.connect(socket, address.array(), addressLength(call));
+              call.completeWith(result == 0 ? 0 : Native.getLastError());
+              return true;
+            })
+        .orElseThrow(() -> new IOException("pidfd_getfd is not allowed"));
+  }
+
+  /** Where a {@code connect} goes; empty unless it uses IP. */
+  static Optional<InetSocketAddress> destinationOf(CallListener.Call call) throws IOException {
+    return decode(readAddress(call));
+  }
+
+  /** The call is connect(socket, address, length). */
+  private static ByteBuffer readAddress(CallListener.Call call) throws IOException {
+    byte[] address = call.readMemory(/* argIndex= */ 1, addressLength(call));
+    return ByteBuffer.wrap(Arrays.copyOf(address, ADDRESS_BYTES_MAX));
+  }
+
+  private static int addressLength(CallListener.Call call) {
+    return Math.clamp((int) call.argument(2), 0, ADDRESS_BYTES_MAX);
+  }
+
+  private static Optional<InetSocketAddress> decode(ByteBuffer address) throws IOException {
     int family = address.order(ByteOrder.nativeOrder()).getShort(0);
     if (family != AF_INET && family != AF_INET6) {
-      return false;
+      return Optional.empty();
     }
     // An IPv4-mapped IPv6 address, as Java uses it, becomes a plain IPv4 address here.
     byte[] host =
         family == AF_INET
             ? Arrays.copyOfRange(address.array(), 4, 8) // sin_addr
             : Arrays.copyOfRange(address.array(), 8, 24); // sin6_addr
-    int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(PORT_OFFSET);
-    OptionalInt newPort =
-        portMapping.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
-    if (newPort.isEmpty()) {
-      return false;
-    }
-    address.putChar(PORT_OFFSET, (char) newPort.getAsInt());
-    return call.withOwnDescriptor(
-            socket -> {
-              if (!isStreamSocket(socket)) {
-                return false;
-              }
-              int result = Libc.connect(socket, address.array(), length);
-              call.completeWith(result == 0 ? 0 : Native.getLastError());
-              return true;
-            })
-        .orElseThrow(() -> new IOException("pidfd_getfd is not allowed"));
+    int port = address.order(ByteOrder.BIG_ENDIAN).getChar(PORT_OFFSET);
+    return Optional.of(new InetSocketAddress(InetAddress.getByAddress(host), port));
   }
 
   private static boolean isStreamSocket(int socket) {

@@ -194,7 +194,8 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
           SYMLINKAT,
           IO_SETUP,
           IO_URING_SETUP,
-          CONNECT ->
+          CONNECT,
+          EXIT_GROUP ->
           0;
     };
   }
@@ -230,7 +231,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
         }
         yield hasOpenFlag(O_TRUNC) ? "truncate" : "";
       }
-      case SYNC_ALL, ASYNCHRONOUS, CONNECT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";
+      case SYNC_ALL, ASYNCHRONOUS, CONNECT, EXIT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";
       case SYNCHRONOUS_WRITE -> "write";
       case SYNC_RANGE -> "fsync";
       case WRITE, ALLOCATE, FSYNC, TRUNCATE, RENAME, LINK, UNLINK ->

@@ -67,7 +67,11 @@ public final class ProcessSupervisor extends Supervisor {
       Predicate<Path> isDiagnosticLog,
       SyscallStatistics statistics) {
     private boolean watches(SystemCall call) {
-      return call == SystemCall.CONNECT ? redirects.isPresent() : calls != WatchedCalls.NONE;
+      return switch (call) {
+        case CONNECT -> redirects.isPresent();
+        case EXIT_GROUP -> false;
+        default -> calls != WatchedCalls.NONE;
+      };
     }
   }
 

@@ -51,7 +51,8 @@ enum SystemCall {
   SYMLINKAT(Effect.SYMLINK, 266, 36, Target.PATH_AT, 1),
   IO_SETUP(Effect.ASYNCHRONOUS, 206, 0, Target.NONE),
   IO_URING_SETUP(Effect.ASYNCHRONOUS, 425, 425, Target.NONE),
-  CONNECT(Effect.CONNECT, 42, 203, Target.NONE);
+  CONNECT(Effect.CONNECT, 42, 203, Target.NONE),
+  EXIT_GROUP(Effect.EXIT, 231, 94, Target.NONE);
 
   static final boolean IS_X86 = System.getProperty("os.arch").matches("amd64|x86_64");
   static final boolean IS_ARM = System.getProperty("os.arch").equals("aarch64");
@@ -84,7 +85,8 @@ enum SystemCall {
     UNLINK,
     /** Sets up AIO or io_uring, whose I/O bypasses seccomp. */
     ASYNCHRONOUS,
-    CONNECT
+    CONNECT,
+    EXIT
   }
 
   /** How the arguments name a file; a rename and a link name their second file in the same way. */

@@ -102,7 +102,7 @@ final class WatchedData {
       case MKDIR -> unsynced.beforeCreateFolder(file);
       case UNLINK -> unsynced.beforeRemove(file);
       case ASYNCHRONOUS -> markUntrackable(Spared.ASYNCHRONOUS_IO);
-      case DUPLICATE, CONNECT -> {}
+      case DUPLICATE, CONNECT, EXIT -> {}
     }
     if (fileCall.isWrite() || fileCall.isSync()) {
       isTrackingLost = false;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cli.init.project.DescriptionText;
 import minos.cluster.StoreChoices;
@@ -27,7 +28,11 @@ class WatchedRolesTest {
 
   private static WatchedServer server(String script, int port) {
     return new WatchedServer(
-        List.of(), List.of("python3", script, "" + port), Path.of(""), List.of(port));
+        List.of(),
+        List.of("python3", script, "" + port),
+        Path.of(""),
+        List.of(port),
+        Optional.empty());
   }
 
   private String withoutComments() {
@@ -36,11 +41,17 @@ class WatchedRolesTest {
 
   @Test
   void that_are_told_of_no_peer_keep_their_ports() {
-    WatchedPorts ports = WatchedPorts.of(ROUTED, 0);
-    assertTrue(ports.omitsPeerPorts("kv.py 8081"));
-    assertFalse(ports.omitsPeerPorts("kv.py 8081 --join localhost:8000"));
+    WatchedServer joiner =
+        new WatchedServer(
+            List.of(),
+            List.of("kv", "--join", "localhost:8000"),
+            Path.of(""),
+            List.of(8082),
+            Optional.empty());
+    assertFalse(ROUTED.getLast().knowsOf(ROUTED.getFirst()));
+    assertTrue(joiner.knowsOf(ROUTED.getFirst()));
 
-    ports.describe(text, "");
+    WatchedPorts.of(ROUTED.subList(1, 3), 0, /* firstServer= */ 1).describe(text, "", false);
     text.line("command: ./kv {client}\nclient: {redis: '{address}:{client}'}");
 
     StoreDescription store =
@@ -58,18 +69,18 @@ class WatchedRolesTest {
 
   @Test
   void have_one_role_if_the_examples_ask_each_program() {
-    new WatchedRoles(ROUTED, ROUTED.subList(0, 2)).describe(text, List.of("any"), false);
+    new WatchedRoles(ROUTED, ROUTED.subList(0, 2)).describe(text, role -> "command: any");
 
-    assertEquals("command: any roles: {server: {count: 3}}", withoutComments());
+    assertEquals("roles: {server: {count: 3}} command: any", withoutComments());
   }
 
   @Test
   void behind_a_router_share_a_role_without_clients() {
     new WatchedRoles(ROUTED, ROUTED.subList(0, 1))
-        .describe(text, List.of("router", "shard"), false);
+        .describe(text, role -> "command: " + role.servers().getFirst().commandLine().get(1));
 
     assertEquals(
-        "roles: role-1: count: 1 command: router role-2: count: 2 command: shard after: role-1"
+        "roles: role-1: count: 1 command: router.py role-2: count: 2 after: [role-1] command: shard1.py"
             + " clients: [role-1]",
         withoutComments());
     assertTrue(text.toString().contains("OPEN: do the other roles serve clients"), text::toString);

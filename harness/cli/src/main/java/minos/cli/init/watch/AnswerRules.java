@@ -367,10 +367,15 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
 
   /** The JSON pointer to the probe value, with a suffix if the value is in Base64. */
   private static Optional<String> valuePointer(JsonNode node) {
+    return pointerTo(
+        node,
+        Map.of(PROBE_VALUE, "", Base64Text.encode(PROBE_VALUE), TextTemplate.BASE64_MODIFIER));
+  }
+
+  /** The JSON pointer to the first of these values, followed by the suffix of that value. */
+  static Optional<String> pointerTo(JsonNode node, Map<String, String> suffixByValue) {
     if (node.isValueNode()) {
-      return Optional.ofNullable(
-          Map.of(PROBE_VALUE, "", Base64Text.encode(PROBE_VALUE), TextTemplate.BASE64_MODIFIER)
-              .get(node.asText().strip()));
+      return Optional.ofNullable(suffixByValue.get(node.asText().strip()));
     }
     Map<String, JsonNode> children = new LinkedHashMap<>();
     // A JSON pointer escapes "/" as "~1".
@@ -378,7 +383,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     IntStream.range(0, node.isArray() ? node.size() : 0)
         .forEach(at -> children.put("" + at, node.get(at)));
     return children.entrySet().stream()
-        .flatMap(it -> valuePointer(it.getValue()).map(rest -> "/" + it.getKey() + rest).stream())
+        .flatMap(it ->
+            pointerTo(it.getValue(), suffixByValue).map(rest -> "/" + it.getKey() + rest).stream())
         .findFirst();
   }
 

@@ -32,8 +32,16 @@ final class PlaceholderFinder {
 
   private Optional<String> memberTemplate = Optional.empty();
 
+  /** The indexes of the servers whose strings are generalized: those of one role. */
+  private final List<Integer> roleServers;
+
   PlaceholderFinder(List<Map<String, Integer>> ports) {
+    this(ports, /* firstServer= */ 0, ports.size());
+  }
+
+  PlaceholderFinder(List<Map<String, Integer>> ports, int firstServer, int serverCount) {
     this.ports = ports;
+    this.roleServers = IntStream.range(firstServer, firstServer + serverCount).boxed().toList();
     this.anyPortRegex = anyPortRegex(ports.stream().flatMap(it -> it.values().stream()).toList());
   }
 
@@ -78,19 +86,21 @@ final class PlaceholderFinder {
   }
 
   private List<String> templates(List<String> strings, boolean mayRename) {
-    List<Integer> servers = IntStream.range(0, strings.size()).boxed().toList();
     List<String> perServer =
-        servers.stream()
-            .map(i ->
-                commonTemplate(List.of(strings.get(i)), List.of(i), /* mayRename= */ false)
+        IntStream.range(0, strings.size())
+            .mapToObj(i ->
+                commonTemplate(
+                        List.of(strings.get(i)),
+                        List.of(roleServers.get(i)),
+                        /* mayRename= */ false)
                     .orElseThrow())
             .toList();
-    return commonTemplate(strings, servers, mayRename)
+    return commonTemplate(strings, roleServers, mayRename)
         .map(List::of)
         .or(() ->
             commonTemplate(
                     strings.subList(1, strings.size()),
-                    servers.subList(1, strings.size()),
+                    roleServers.subList(1, strings.size()),
                     /* mayRename= */ false)
                 .map(forOthers -> List.of(perServer.getFirst(), forOthers)))
         .orElse(perServer);
@@ -130,11 +140,10 @@ final class PlaceholderFinder {
     Optional<String> elementTemplate = memberTemplate;
     List<String> replaced = new ArrayList<>();
     for (String text : texts) {
-      int serverIndex = replaced.size();
+      int serverIndex = roleServers.get(replaced.size());
       List<Integer> listedServers =
-          IntStream.range(0, ports.size())
+          roleServers.stream()
               .filter(i -> i != serverIndex || group.equals(Placeholders.MEMBERS))
-              .boxed()
               .toList();
       boolean isReplaced = false;
       for (MatchResult list : listPattern.matcher(text).results().toList()) {
@@ -142,7 +151,8 @@ final class PlaceholderFinder {
         // A template for any member must not name a port of one node, such as {n1.client}.
         Optional<String> candidate =
             commonTemplate(elements, listedServers, /* mayRename= */ true)
-                .filter(it -> !it.contains("{n1.") && elements.size() == listedServers.size());
+                .filter(it ->
+                    !it.matches("(?s).*\\{n\\d+\\..*") && elements.size() == listedServers.size());
         boolean fitsEarlierLists = elementTemplate.isEmpty() || elementTemplate.equals(candidate);
         if (!isReplaced && candidate.isPresent() && fitsEarlierLists) {
           isReplaced = true;
@@ -212,7 +222,8 @@ final class PlaceholderFinder {
   /** Merges the tokens that the servers have at one position into a placeholder or a literal. */
   private Optional<String> generalizeToken(
       List<String> tokens, List<Integer> servers, boolean mayRename) {
-    Set<String> portNames = servers.getFirst() == NO_SERVER ? Set.of() : ports.getFirst().keySet();
+    Set<String> portNames =
+        servers.getFirst() == NO_SERVER ? Set.of() : ports.get(servers.getFirst()).keySet();
     for (String name : portNames) {
       List<String> ownPorts =
           servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList();

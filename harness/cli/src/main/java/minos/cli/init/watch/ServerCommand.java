@@ -1,11 +1,14 @@
 package minos.cli.init.watch;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.host.syscall.RecordedProgram.Launch;
 import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
 
@@ -29,7 +32,46 @@ final class ServerCommand {
    */
   private static final String WRAPPER_REGEX = ".*\\.sh|(ba)?sh|make|npm|yarn|env";
 
+  /** Variables that shells and launchers set for themselves. */
+  private static final String IGNORED_VARIABLES =
+      "(?s)(_|(OLD)?PWD|SHLVL|PATH|PERL_BADLANG|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
+
   private ServerCommand() {}
+
+  /**
+   * The variables that the user's commands have set for a program, and all that name one of these
+   * ports.
+   */
+  static List<String> variables(Launch launch, List<Integer> ports) {
+    return launch.environment().stream()
+        .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
+        .filter(it ->
+            ports.stream().anyMatch(port -> WatchedPorts.mentions(it, port))
+                || !(isInheritedFromMinos(it) || it.startsWith("PORT=")))
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isInheritedFromMinos(String assignment) {
+    String[] nameAndValue = assignment.split("=", 2);
+    return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
+  }
+
+  /** The command line, with a folder for its program only if Minos's own PATH lacks that. */
+  static List<String> commandLine(Launch launch) {
+    List<String> argv = new ArrayList<>(launch.commandLine());
+    String name = argv.getFirst();
+    if (!name.contains("/") && LocalProgram.find(name).isEmpty()) {
+      launch.environment().stream()
+          .filter(it -> it.startsWith("PATH="))
+          .flatMap(it -> Stream.of(it.substring("PATH=".length()).split(":")))
+          .map(folder -> launch.folder().resolve(folder).resolve(name))
+          .filter(Files::isExecutable)
+          .findFirst()
+          .ifPresent(program -> argv.set(0, program.toString()));
+    }
+    return stripProgramPath(argv);
+  }
 
   /**
    * Returns the user's command if it runs Maven or is equivalent to the observed command; otherwise

@@ -1,6 +1,5 @@
 package minos.cli.init.watch;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,23 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * For {@code minos init}: decides which of the paths that a server is given hold its data, and
- * which its configuration.
+ * where they will be in {@code {data}}.
  */
 final class ServerPaths {
-  private static final String NON_CONFIG_FILES = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
   private static final String HOST_OR_HEX_ID_OR_NUMBER = "localhost|\\d[\\da-f-]*\\b|\\d+";
-  private static final int CONFIGURATION_BYTES_MAX = 1 << 17;
   private static final int DEPTH_MAX = 6;
 
   private final WatchedServer server;
@@ -53,34 +50,50 @@ final class ServerPaths {
     this.pathPattern = Pattern.compile(wordStart + path + wordEnd);
   }
 
-  /**
-   * Finds the config files named in a string. A config file is a small text file that mentions one
-   * of the server's ports.
-   */
-  List<String> configFiles(String text) {
-    return pathPattern
-        .matcher(text)
-        .results()
-        .map(MatchResult::group)
-        .filter(this::isConfigFile)
-        .distinct()
-        .toList();
+  /** The paths that the words of a text would name. */
+  List<Path> pathsIn(String text) {
+    return pathPattern.matcher(text).results().map(it -> resolve(it.group())).distinct().toList();
   }
 
-  private boolean isConfigFile(String name) {
-    File file = resolve(name).toFile();
-    boolean isSmall = file.isFile() && file.length() < CONFIGURATION_BYTES_MAX;
-    if (!isSmall || name.matches(NON_CONFIG_FILES)) {
-      return false;
+  /** Whether the server has written to a path, which is not its working directory or above it. */
+  boolean holdsData(Path path) {
+    return !server.folder().startsWith(path) && !filesWrittenUnder(path).isEmpty();
+  }
+
+  /** Gives a path its place: {@code {data}} itself, or else this name in it. */
+  void move(Path path, boolean isDataFolder, String name) {
+    if (placeholderFor(path).isEmpty()) {
+      dataPlaceholders.put(
+          path, isDataFolder && !hasDataFolder() ? "{data}" : unusedPlaceholder(name));
     }
-    String content = content(name);
-    return !content.contains("\0")
-        && !content.startsWith("#!")
-        && server.ports().stream().anyMatch(port -> WatchedPorts.mentions(content, port));
   }
 
-  String content(String name) {
-    return WatchedCluster.readOrEmpty(resolve(name));
+  /** Where a file will be in a run; empty if it stays where it is. */
+  Optional<String> placeholderFor(Path file) {
+    return dataPlaceholders.keySet().stream()
+        .filter(file::startsWith)
+        .max(Comparator.comparingInt(Path::getNameCount))
+        .map(root ->
+            dataPlaceholders.get(root) + file.toString().substring(root.toString().length()));
+  }
+
+  /**
+   * Like {@link #placeholderFor}, except for the other files of a project in which the server runs.
+   */
+  Optional<String> placeholderOfNamed(Path file) {
+    boolean isNamed =
+        dataPlaceholders.keySet().stream()
+            .anyMatch(root -> file.startsWith(root) && !root.equals(project));
+    return isNamed ? placeholderFor(file) : Optional.empty();
+  }
+
+  /** The folders that the server is given within {@code {data}}; it may expect them to exist. */
+  List<String> nestedFolders() {
+    return dataPlaceholders.entrySet().stream()
+        .filter(it -> Files.isDirectory(it.getKey()))
+        .map(Map.Entry::getValue)
+        .filter(it -> !it.equals("{data}") && !it.equals("{data}/" + ConfigFiles.FOLDER))
+        .toList();
   }
 
   /**
@@ -107,10 +120,15 @@ final class ServerPaths {
     boolean isWorkingDirectory =
         followsDirOption && server.folder().endsWith(Path.of(name).normalize());
     Path path = isWorkingDirectory ? server.folder() : resolve(name);
+    if (dataPlaceholders.containsKey(path) && !path.equals(server.folder())) {
+      return Matcher.quoteReplacement(dataPlaceholders.get(path));
+    }
     boolean isFolder = Files.isDirectory(path);
     boolean isValueOfIdOrNameOption =
         !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
-    boolean hasSlashOrExtension = name.matches(".*(/.+|\\.[a-z]{2,4})");
+    // Redis takes no folder in its "dbfilename".
+    boolean hasSlashOrExtension =
+        name.matches(prefix.matches("(?is).*\\wfilename\\W+") ? ".*/.+" : ".*(/.+|\\.[a-z]{2,4})");
     boolean isUsedByNoOtherServer =
         !otherServersTexts.isEmpty()
             && otherServersTexts.stream().noneMatch(other -> other.contains(name))
@@ -124,15 +142,17 @@ final class ServerPaths {
     if (!isData) {
       return Matcher.quoteReplacement(name);
     }
-    return dataPlaceholders.computeIfAbsent(
-        path, any -> isFolder && !hasDataFolder() ? "{data}" : unusedPlaceholder(path));
+    move(path, isFolder, String.valueOf(path.getFileName()));
+    String placeholder = placeholderFor(path).orElseThrow();
+    dataPlaceholders.put(path, placeholder);
+    return Matcher.quoteReplacement(placeholder);
   }
 
   /** Keeps paths of the same name apart: {@code {data}/n1.db}, then {@code {data}/2-n1.db}. */
-  private String unusedPlaceholder(Path path) {
-    String placeholder = "{data}/" + path.getFileName();
+  private String unusedPlaceholder(String name) {
+    String placeholder = "{data}/" + name;
     for (int number = 2; dataPlaceholders.containsValue(placeholder); number++) {
-      placeholder = "{data}/" + number + "-" + path.getFileName();
+      placeholder = "{data}/" + number + "-" + name;
     }
     return placeholder;
   }
@@ -166,10 +186,15 @@ final class ServerPaths {
   boolean detectWorkingFolderData() {
     // Knowing single data files is not enough: others, such as snapshots, may appear next to them.
     if (!hasDataFolder()
+        && server.recording().map(it -> it.hasWrittenIn(server.folder())).orElse(true)
         && filesWrittenUnder(server.folder()).stream().anyMatch(ServerPaths::isDataFile)) {
-      dataPlaceholders.put(server.folder(), "{data}");
+      moveWorkingFolder();
     }
     return dataPlaceholders.containsKey(server.folder());
+  }
+
+  void moveWorkingFolder() {
+    dataPlaceholders.put(server.folder(), "{data}");
   }
 
   private boolean hasDataFolder() {
@@ -186,11 +211,7 @@ final class ServerPaths {
    * n1/wal-7.log}; empty if the file is not this server's data.
    */
   Optional<String> globFor(Path file) {
-    return dataPlaceholders.entrySet().stream()
-        .filter(root -> file.startsWith(root.getKey()))
-        .map(root -> root.getValue() + file.toString().substring(root.getKey().toString().length()))
-        .map(name -> name.replaceAll(HOST_OR_HEX_ID_OR_NUMBER, "*"))
-        .findFirst();
+    return placeholderFor(file).map(name -> name.replaceAll(HOST_OR_HEX_ID_OR_NUMBER, "*"));
   }
 
   Stream<Path> writtenFiles() {

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import minos.cli.BadArguments;
-import minos.host.syscall.FileCallRecorder;
+import minos.host.cluster.ListeningPorts;
+import minos.host.syscall.ProgramRecorder;
+import minos.host.syscall.RecordedProgram;
+import minos.host.syscall.RecordedProgram.Launch;
 import minos.local.CommandSplitter;
 import minos.local.Folders;
 import minos.local.LocalProgram;
@@ -35,22 +37,6 @@ final class WatchedCluster implements AutoCloseable {
   private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
-  /**
-   * A curl wrapper that logs its arguments, since curl exits too quickly to be seen in /proc. Byte
-   * 0 ends each argument, and byte 1 each call.
-   */
-  private static final String CURL_WRAPPER =
-      """
-      #!/bin/sh
-      printf '%s\\0' "$@" >>"$MINOS_WATCHED.curl"
-      printf '\\1' >>"$MINOS_WATCHED.curl"
-      PATH=$MINOS_PATH exec curl "$@"
-      """;
-
-  /** Variables that shells and launchers set for themselves. */
-  private static final String IGNORED_VARIABLES =
-      "(?s)(_|(OLD)?PWD|SHLVL|PATH|(MINOS|NODE_CHANNEL|npm|_?PYENV|MAKE|CARGO)\\w*|MFLAGS|NODE|INIT_CWD|COLOR|EDITOR)=.*";
-
   /** Shells and their tools. The empty alternative matches a process that has just exited. */
   private static final String NON_SERVER_PROGRAMS = "|(ba|da)?sh|sleep|tail|tee|cat|sed|awk|grep";
 
@@ -58,7 +44,6 @@ final class WatchedCluster implements AutoCloseable {
   private static final String PROCFILE_PORT_PREFIX = "^export PORT=\\d+; ";
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * Startup counts as complete once no new port opens for this long. This also gives the first
@@ -71,7 +56,6 @@ final class WatchedCluster implements AutoCloseable {
 
   private final Path tempFolder = Folders.createTemporary("minos-init");
   private final List<StartedCommand> commands = new ArrayList<>();
-  private final List<FileCallRecorder> recorders = new ArrayList<>();
 
   /**
    * A started command.
@@ -79,42 +63,43 @@ final class WatchedCluster implements AutoCloseable {
    * @param guard the shell that runs {@link #GUARD_SCRIPT}
    * @param marker the value of MINOS_WATCHED in the environment of its processes, including
    *     daemons; also the path prefix of its temporary files
+   * @param recorder empty if system calls cannot be watched
    */
-  private record StartedCommand(String command, Process guard, String marker) {}
+  private record StartedCommand(
+      String command, Process guard, String marker, Optional<ProgramRecorder> recorder) {
+    List<RecordedProgram> programs() {
+      return recorder.map(ProgramRecorder::programs).orElse(List.of());
+    }
+
+    Optional<RecordedProgram> programOf(ProcessHandle process) {
+      return recorder.flatMap(it -> it.programOf(process.pid()));
+    }
+  }
 
   /** Runs a command, and returns when its servers listen, or when it has ended. */
   void start(String command, Path folder) throws IOException, BadArguments {
     BadArguments.unless(
         Files.exists(Path.of("/proc/net/tcp")),
         "--start needs Linux; write the description by hand");
-    boolean unusedIsExecutable =
-        Files.writeString(tempFolder.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
     String marker = tempFolder.resolve(String.valueOf(commands.size())).toString();
     Path exitFile = Path.of(marker + ".exit");
     File log = new File(marker + ".log");
-    String searchPath = System.getenv().getOrDefault("PATH", "");
     List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exitFile.toString());
-    if (FileCallRecorder.canWatch(command)) {
-      recorders.add(new FileCallRecorder(Path.of(marker + ".calls")));
-      commandLine = recorders.getLast().wrap(commandLine);
+    Optional<ProgramRecorder> recorder = Optional.empty();
+    if (ProgramRecorder.canWatch(command)) {
+      recorder = Optional.of(new ProgramRecorder(Path.of(marker + ".calls")));
+      commandLine = recorder.get().wrap(commandLine);
     }
     Process guard =
         new LocalProgram(commandLine, folder, Map.of())
             .detached()
-            .withEnvironment(
-                Map.of(
-                    "MINOS_WATCHED",
-                    marker,
-                    "MINOS_PATH",
-                    searchPath,
-                    "PATH",
-                    tempFolder + ":" + searchPath))
+            .withEnvironment(Map.of("MINOS_WATCHED", marker))
             .withEnvironment(OrphanProcessKiller.markerVariables())
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log)
             .start();
-    StartedCommand started = new StartedCommand(command, guard, marker);
+    StartedCommand started = new StartedCommand(command, guard, marker, recorder);
     commands.add(started);
     boolean unusedHasStarted =
         Polling.until(
@@ -133,15 +118,35 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Pauses, and returns whether the servers are unchanged and none of the command's processes is a
-   * {@code sleep}, after which a script may start more servers.
+   * Returns whether the command is at rest for a whole pause: its servers stay the same, and its
+   * script starts no program.
    */
   private boolean isSettledAfterPause(StartedCommand started) throws IOException {
-    List<WatchedServer> before = servers(started);
+    if (isBusy(started)) {
+      return false;
+    }
+    List<WatchedServer> servers = servers(started);
+    long programCount = scriptProgramCount(started, servers);
     boolean expectsNoMorePorts = processes(started).isEmpty() || hasOpenedAllPorts(started);
     Polling.pause(expectsNoMorePorts ? PAUSE_AFTER_COMMAND : QUIET_PERIOD);
-    return before.equals(servers(started))
-        && processes(started).stream().noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
+    return !isBusy(started)
+        && servers.equals(servers(started))
+        && programCount == scriptProgramCount(started, servers);
+  }
+
+  /** Whether it runs a step, a server that is still loading, or a sleep that may precede those. */
+  private static boolean isBusy(StartedCommand started) throws IOException {
+    List<ProcessHandle> processes = processes(started);
+    return processes.stream().anyMatch(it -> readProcFile(it, "comm").equals("sleep\n"))
+        || !nonListeningPrograms(processes).isEmpty();
+  }
+
+  private static long scriptProgramCount(StartedCommand started, List<WatchedServer> servers) {
+    List<RecordedProgram> serverPrograms =
+        servers.stream().flatMap(it -> it.recording().stream()).toList();
+    return started.programs().stream()
+        .filter(it -> serverPrograms.stream().noneMatch(it::descendsFrom))
+        .count();
   }
 
   /**
@@ -164,14 +169,15 @@ final class WatchedCluster implements AutoCloseable {
     for (StartedCommand started : commands) {
       List<WatchedServer> commandServers = servers(started);
       for (WatchedServer server : commandServers) {
-        // Some servers change their process title: Redis shows "redis-server *:6379".
+        // Without a recording, Minos sees only the title that a server has given itself, such as
+        // "redis-server *:6379".
         boolean isRetitled =
             server.commandLine().size() == 1 && server.commandLine().getFirst().contains(" ");
         BadArguments.unless(
             !isRetitled || commandServers.size() == 1,
             "'%s' hides its command line; give a --start for each server"
                 .formatted(server.commandLine().getFirst()));
-        List<String> commandLine = ServerCommand.stripProgramPath(server.commandLine());
+        List<String> commandLine = server.commandLine();
         if (isRetitled) {
           commandLine =
               CommandSplitter.split(started.command().replaceFirst(PROCFILE_PORT_PREFIX, ""));
@@ -179,8 +185,17 @@ final class WatchedCluster implements AutoCloseable {
           commandLine = ServerCommand.preferUserCommand(started.command(), commandLine);
         }
         List<String> variables = isRetitled ? List.of() : server.variables();
-        all.add(new WatchedServer(variables, commandLine, server.folder(), server.ports()));
+        all.add(
+            new WatchedServer(
+                variables, commandLine, server.folder(), server.ports(), server.recording()));
       }
+    }
+    Set<Integer> ports = new HashSet<>();
+    for (int port : all.stream().flatMap(it -> it.ports().stream()).toList()) {
+      BadArguments.unless(
+          ports.add(port),
+          "--start: several servers listen on port %d; init needs a different port for each, on 127.0.0.1"
+              .formatted(port));
     }
     BadArguments.unless(
         !all.isEmpty(),
@@ -191,63 +206,47 @@ final class WatchedCluster implements AutoCloseable {
 
   private static List<WatchedServer> servers(StartedCommand started) throws IOException {
     List<WatchedServer> servers = new ArrayList<>();
+    Set<ListeningPorts> knownSockets = new HashSet<>();
     for (ProcessHandle process : processes(started)) {
-      List<Integer> ports =
-          List.copyOf(ConnectionOwners.listeningPorts(process.pid()).addressesByPort().keySet());
+      ListeningPorts listening = ConnectionOwners.listeningPorts(process.pid());
+      List<Integer> ports = List.copyOf(listening.addressesByPort().keySet());
       // Skip workers that inherited the server's sockets. For "go run", use the parent, since the
       // binary is temporary.
-      if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
+      if (!ports.isEmpty() && knownSockets.add(listening)) {
         Optional<ProcessHandle> goRun =
             process.parent().filter(it -> ServerCommand.isGoRun(commandLine(it)));
-        servers.add(server(goRun.orElse(process), ports));
+        Optional<RecordedProgram> recording = started.programOf(process);
+        try {
+          Launch launch =
+              goRun.isEmpty() && recording.isPresent()
+                  ? recording.get().launch()
+                  : Launch.of(goRun.orElse(process).pid());
+          servers.add(
+              new WatchedServer(
+                  ServerCommand.variables(launch, ports),
+                  ServerCommand.commandLine(launch),
+                  launch.folder(),
+                  ports,
+                  recording));
+        } catch (IOException e) {
+          // The process has just exited.
+        }
       }
     }
     return servers;
-  }
-
-  private static WatchedServer server(ProcessHandle process, List<Integer> ports)
-      throws IOException {
-    List<String> variables =
-        Stream.of(readProcFile(process, "environ").split("\0"))
-            .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
-            .filter(it -> !isInheritedFromMinos(it))
-            // Keep PORT only if the server listens on it.
-            .filter(it ->
-                !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyPortRegex(ports)))
-            .sorted()
-            .toList();
-    Path folder = new File("/proc/" + process.pid() + "/cwd").getCanonicalFile().toPath();
-    return new WatchedServer(variables, commandLine(process), folder, ports);
-  }
-
-  private static boolean isInheritedFromMinos(String assignment) {
-    String[] nameAndValue = assignment.split("=", 2);
-    return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
   }
 
   private static List<String> commandLine(ProcessHandle process) {
     return List.of(readProcFile(process, "cmdline").split("\0"));
   }
 
-  /**
-   * Waits for servers that open their ports late, for example after loading or compiling.
-   *
-   * @return the names of programs that never listened, excluding a server's children
-   */
-  List<String> awaitLateServers() throws IOException {
-    if (!nonListeningPrograms().isEmpty()) {
-      boolean allListen =
-          Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty());
-      if (allListen) {
-        Polling.pause(QUIET_PERIOD); // let them open their remaining ports
-      }
-    }
-    return nonListeningPrograms();
+  /** The names of the running programs that do not listen, excluding a server's children. */
+  List<String> nonListeningPrograms() throws IOException {
+    return nonListeningPrograms(commands.stream().flatMap(it -> processes(it).stream()).toList());
   }
 
-  private List<String> nonListeningPrograms() throws IOException {
+  private static List<String> nonListeningPrograms(List<ProcessHandle> all) throws IOException {
     Set<ProcessHandle> serverProcesses = new HashSet<>();
-    List<ProcessHandle> all = commands.stream().flatMap(it -> processes(it).stream()).toList();
     for (ProcessHandle process : all) {
       if (!ConnectionOwners.listeningPorts(process.pid()).addressesByPort().isEmpty()) {
         serverProcesses.add(process);
@@ -261,36 +260,44 @@ final class WatchedCluster implements AutoCloseable {
         .toList();
   }
 
-  /** The arguments of each curl that the commands have run. */
-  List<List<String>> curlCalls() {
-    return commands.stream()
-        .flatMap(it -> Stream.of(readOrEmpty(Path.of(it.marker() + ".curl")).split("\1")))
-        .map(call -> List.of(call.split("\0")))
-        .distinct()
-        .toList();
+  /** The recorded programs, in the order in which they started. */
+  List<RecordedProgram> programs() {
+    return commands.stream().flatMap(it -> it.programs().stream()).toList();
   }
 
   /**
-   * The finished commands that neither left a server running nor called curl, such as CLI client
-   * calls.
+   * What has run besides the servers, in order: the programs that have talked to them, or else a
+   * whole command that has ended, such as a pipe into a client.
    */
-  List<String> setupCommands() {
-    return commands.stream()
-        .filter(it -> processes(it).isEmpty() && !Files.exists(Path.of(it.marker() + ".curl")))
-        .map(StartedCommand::command)
-        .toList();
+  List<WatchedStep> steps(List<WatchedServer> servers, Path project) {
+    List<WatchedStep> steps = new ArrayList<>();
+    for (StartedCommand started : commands) {
+      List<WatchedStep> recorded =
+          started.programs().stream()
+              .flatMap(it -> WatchedStep.of(it, programs(), servers, project).stream())
+              .toList();
+      boolean canRepeatPrograms =
+          !recorded.isEmpty() && recorded.stream().allMatch(it -> it.obstacle().isEmpty());
+      Optional<WatchedStep> wholeCommand = Optional.empty();
+      if (!canRepeatPrograms && processes(started).isEmpty()) {
+        String output = readOrEmpty(Path.of(started.marker() + ".log"));
+        wholeCommand = WatchedStep.of(started.command(), output, servers);
+      }
+      steps.addAll(wholeCommand.map(List::of).orElse(recorded));
+    }
+    return steps;
   }
 
   /**
    * Discards the syncs and renames seen during startup, since they say nothing about client writes.
    */
   void clearStartupSyncs() {
-    recorders.forEach(FileCallRecorder::keepOnlyOpens);
+    programs().forEach(RecordedProgram::keepOnlyOpens);
   }
 
   /** The recorded file accesses; empty if system calls cannot be watched. */
-  List<FileCallRecorder.FileUse> fileUses() {
-    return recorders.stream()
+  List<RecordedProgram.FileUse> fileUses() {
+    return programs().stream()
         .flatMap(it -> it.uses().stream())
         .filter(it -> !it.file().startsWith(tempFolder))
         .toList();
@@ -352,8 +359,8 @@ final class WatchedCluster implements AutoCloseable {
       // Repeat, since a script may restart a server.
       boolean unusedAreAllGone = Polling.until(QUIET_PERIOD, () -> killProcesses(started) == 0);
       started.guard().destroyForcibly();
+      started.recorder().ifPresent(ProgramRecorder::close);
     }
-    recorders.forEach(FileCallRecorder::close);
     Folders.deleteTemporary(tempFolder);
   }
 

@@ -8,31 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import minos.cli.init.project.DescriptionText;
-import minos.host.syscall.FileCallRecorder.FileUse;
-import minos.host.syscall.FileCallRecorder.UseKind;
+import minos.host.syscall.RecordedProgram.FileUse;
+import minos.host.syscall.RecordedProgram.UseKind;
 
 /**
- * Identifies a cluster's data and config files from its file accesses.
+ * Identifies a cluster's data files from its file accesses.
  *
  * @param uses empty if system calls could not be watched
  * @param outputFiles the redirected output of servers, which is no data even if it quotes values
  */
 record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses, Set<Path> outputFiles) {
-  /** Matches {@code node.yaml} or {@code conf/node.toml}, but not {@code package.json}. */
-  private static final String CONFIG_FILE =
-      "(?!package\\.json)([\\w-]+/)?[\\w.-]+\\.(json|ya?ml|toml|ini|conf|cfg|properties|xml)";
-
-  /** The config files that servers have read but not changed, relative to a folder. */
-  List<String> configFilesIn(Path folder) {
-    List<Path> changed = Stream.concat(files(UseKind.WRITTEN), files(UseKind.REPLACED)).toList();
-    return files(UseKind.READ)
-        .filter(file -> file.startsWith(folder) && !changed.contains(file))
-        .map(file -> folder.relativize(file).toString())
-        .filter(name -> name.matches(CONFIG_FILE))
-        .distinct()
-        .toList();
-  }
-
   /** The files that contain the test value that {@code init} wrote to the store. */
   List<Path> dataFiles() {
     return Stream.concat(files(UseKind.WRITTEN), files(UseKind.REPLACED))

@@ -1,6 +1,7 @@
 package minos.cli.init.watch;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import minos.cli.init.project.DescriptionText;
  * them.
  *
  * @param byServer for each server, its port numbers by name
+ * @param firstServer the index of the first of these servers among those of all roles
  */
-record WatchedPorts(List<Map<String, Integer>> byServer) {
+record WatchedPorts(List<Map<String, Integer>> byServer, int firstServer) {
   static final String CLIENT = "client";
 
   /** In a description, marks a port on which a server need not listen to count as started. */
@@ -26,7 +28,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
    *
    * @param clientIndex the index of the client port among a server's ports
    */
-  static WatchedPorts of(List<WatchedServer> servers, int clientIndex) {
+  static WatchedPorts of(List<WatchedServer> servers, int clientIndex, int firstServer) {
     List<Map<String, Integer>> ports = new ArrayList<>();
     for (WatchedServer server : servers) {
       List<Integer> otherPorts = new ArrayList<>(server.ports());
@@ -39,7 +41,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
       }
       ports.add(portsByName);
     }
-    return new WatchedPorts(ports);
+    return new WatchedPorts(ports, firstServer);
   }
 
   /** Whether the text has the port as a whole number: 17000 does not mention 7000. */
@@ -57,30 +59,24 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   }
 
   /**
-   * Whether the last server's command and files mention no other server's port, which implies
-   * hard-coded ports.
-   */
-  boolean omitsPeerPorts(String lastServerConfig) {
-    return byServer.size() > 1
-        && byServer.subList(0, byServer.size() - 1).stream()
-            .flatMap(it -> it.values().stream())
-            .noneMatch(port -> mentions(lastServerConfig, port));
-  }
-
-  /**
    * Writes the line {@code ports:} of the description. If possible, a port that the configuration
    * does not mention is expressed as an offset from another port or from the server's number.
    *
    * @param lastServerConfig the last server's command and config files; empty to keep the observed
    *     port numbers
+   * @param hasSteps whether steps follow the start; a server may open its other ports only then
    */
-  void describe(DescriptionText text, String lastServerConfig) {
+  void describe(DescriptionText text, String lastServerConfig, boolean hasSteps) {
     List<String> namesInConfig =
         names().stream()
             .filter(name -> mentions(lastServerConfig, portsNamed(name).getLast()))
             .toList();
     boolean keepsObservedPorts = lastServerConfig.isEmpty();
-    List<String> entries = new ArrayList<>(namesInConfig);
+    List<String> entries = new ArrayList<>();
+    for (String name : namesInConfig) {
+      entries.add(
+          hasSteps && !name.equals(CLIENT) ? "{%s: %s}".formatted(name, OPTIONAL_PORT) : name);
+    }
     for (String name : names().stream().filter(it -> !namesInConfig.contains(it)).toList()) {
       Optional<String> derivedPort =
           namesInConfig.stream()
@@ -90,7 +86,11 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
               .findFirst()
               .or(() -> offsetFromNodeNumber(name));
       if (derivedPort.isEmpty() && keepsObservedPorts) {
-        entries.add("{%s: %s}".formatted(name, portsNamed(name)));
+        // The list has an entry for each node, also for those of earlier roles.
+        List<Integer> byNode =
+            new ArrayList<>(Collections.nCopies(firstServer, portsNamed(name).getFirst()));
+        byNode.addAll(portsNamed(name));
+        entries.add("{%s: %s}".formatted(name, byNode));
         continue;
       }
       if (derivedPort.isEmpty()) {
@@ -108,6 +108,8 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
 
   private Optional<String> offsetFromNodeNumber(String name) {
     return PlaceholderFinder.offsetPlaceholder(
-        "number", portsNamed(name), IntStream.rangeClosed(1, byServer.size()).boxed().toList());
+        "number",
+        portsNamed(name),
+        IntStream.rangeClosed(firstServer + 1, firstServer + byServer.size()).boxed().toList());
   }
 }

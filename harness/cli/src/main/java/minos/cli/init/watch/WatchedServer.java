@@ -1,9 +1,14 @@
 package minos.cli.init.watch;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import minos.host.syscall.RecordedProgram;
 
 /**
  * A listening process of the user's cluster.
@@ -13,9 +18,14 @@ import java.util.Set;
  * @param folder its working directory
  * @param ports its listening ports, ordered so that the same index has the same purpose on all
  *     servers
+ * @param recording empty if system calls could not be watched
  */
 record WatchedServer(
-    List<String> variables, List<String> commandLine, Path folder, List<Integer> ports) {
+    List<String> variables,
+    List<String> commandLine,
+    Path folder,
+    List<Integer> ports,
+    Optional<RecordedProgram> recording) {
   /** Matches {@code src/node.py}, but not an option or a class path: no leading "-", and no ":". */
   private static final String SCRIPT_OR_JAR = "[^-:][^:]*\\.(py|js|ts|jar|rb|go)";
 
@@ -36,7 +46,7 @@ record WatchedServer(
     Comparator<Integer> peerPortsLast =
         Comparator.comparing(port -> peerPortIndexes.contains(ports.indexOf(port)));
     return new WatchedServer(
-        variables, commandLine, folder, ports.stream().sorted(peerPortsLast).toList());
+        variables, commandLine, folder, ports.stream().sorted(peerPortsLast).toList(), recording);
   }
 
   /**
@@ -45,6 +55,44 @@ record WatchedServer(
    */
   boolean runsSameProgramAs(WatchedServer other) {
     return program().equals(other.program());
+  }
+
+  /** Whether both run the same program, with as many ports. */
+  boolean isLike(WatchedServer other) {
+    return runsSameProgramAs(other) && ports.size() == other.ports.size();
+  }
+
+  boolean hasConnectedTo(WatchedServer other) {
+    return !equals(other)
+        && recording.stream()
+            .flatMap(it -> it.connectedPorts().stream())
+            .anyMatch(other.ports::contains);
+  }
+
+  /** Whether its command, or a file that it has read, has a port of another server. */
+  boolean knowsOf(WatchedServer other) {
+    String settings = variables + " " + commandLine + " " + settingsRead();
+    return !equals(other)
+        && other.ports.stream().anyMatch(port -> WatchedPorts.mentions(settings, port));
+  }
+
+  /** The texts of the files that it is given, and of the configuration files that it has read. */
+  List<String> settingsRead() {
+    Stream<String> named =
+        commandLine.stream()
+            .map(it -> it.replaceFirst("^-[^=]*=", ""))
+            .map(it -> new File(it.startsWith("/") ? it : folder + "/" + it))
+            .filter(it -> it.isFile() && ConfigFiles.mayBeConfig(it.toPath()))
+            .map(it -> WatchedCluster.readOrEmpty(it.toPath()));
+    Stream<String> read =
+        textsRead().entrySet().stream()
+            .filter(it -> ConfigFiles.hasConfigName(it.getKey()))
+            .map(Map.Entry::getValue);
+    return Stream.concat(named, read).toList();
+  }
+
+  Map<Path, String> textsRead() {
+    return recording.map(RecordedProgram::textsRead).orElse(Map.of());
   }
 
   /** The name of the script, the jar or else the executable, without its folder and digits. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,9 @@ class ServerPathsTest {
     Files.writeString(folder.resolve("1.db"), RequestProbe.PROBE_VALUE);
     ServerPaths paths =
         new ServerPaths(
-            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
+            new WatchedServer(List.of(), List.of(), folder, List.of(), Optional.empty()),
+            folder,
+            Instant.EPOCH);
 
     assertEquals(
         "kv --filename {data}/1.db", paths.replaceDataPaths("kv --filename 1.db", List.of()));
@@ -37,7 +40,9 @@ class ServerPathsTest {
   void keeps_two_data_files_of_the_same_name_apart(@TempDir Path folder) {
     ServerPaths paths =
         new ServerPaths(
-            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
+            new WatchedServer(List.of(), List.of(), folder, List.of(), Optional.empty()),
+            folder,
+            Instant.EPOCH);
 
     assertEquals(
         "kv {data}/a.db {data}/2-a.db",
@@ -48,11 +53,26 @@ class ServerPathsTest {
   void does_not_take_a_part_of_a_number_for_a_port(@TempDir Path folder) throws IOException {
     Files.writeString(folder.resolve("kv.conf"), "port=7000");
     Files.writeString(folder.resolve("limits.conf"), "keys=17000 bytes=70000");
-    ServerPaths paths =
-        new ServerPaths(
-            new WatchedServer(List.of(), List.of(), folder, List.of(7000)), folder, Instant.EPOCH);
+    WatchedServer server =
+        new WatchedServer(List.of(), List.of(), folder, List.of(7000), Optional.empty());
+    ServerPaths paths = new ServerPaths(server, folder, Instant.MAX);
 
-    assertEquals(List.of("kv.conf"), paths.configFiles("kv kv.conf limits.conf"));
+    assertEquals(
+        List.of(folder.resolve("kv.conf")),
+        new ConfigFiles(server, paths, server.ports()).namedBy("kv kv.conf limits.conf"));
+  }
+
+  @Test
+  void follows_a_file_that_includes_the_one_with_the_port(@TempDir Path folder) throws IOException {
+    Path main = Files.writeString(folder.resolve("main.conf"), "include main.conf net.conf");
+    Path included = Files.writeString(folder.resolve("net.conf"), "port 7000");
+    WatchedServer server =
+        new WatchedServer(List.of(), List.of(), folder, List.of(7000), Optional.empty());
+    ServerPaths paths = new ServerPaths(server, folder, Instant.MAX);
+
+    assertEquals(
+        List.of(main, included),
+        new ConfigFiles(server, paths, server.ports()).namedBy("kv main.conf"));
   }
 
   @Test
@@ -62,7 +82,9 @@ class ServerPathsTest {
     Files.writeString(folder.resolve("log"), RequestProbe.PROBE_VALUE);
     ServerPaths paths =
         new ServerPaths(
-            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
+            new WatchedServer(List.of(), List.of(), folder, List.of(), Optional.empty()),
+            folder,
+            Instant.EPOCH);
 
     assertEquals(
         "db --dir {data} '{data}/log'",

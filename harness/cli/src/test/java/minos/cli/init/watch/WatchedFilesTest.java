@@ -9,10 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import minos.cli.init.project.DescriptionText;
-import minos.host.syscall.FileCallRecorder.FileUse;
-import minos.host.syscall.FileCallRecorder.UseKind;
+import minos.host.syscall.RecordedProgram.FileUse;
+import minos.host.syscall.RecordedProgram.UseKind;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,9 @@ class WatchedFilesTest {
     Path wal = Files.writeString(folder.resolve("wal"), "encoded");
     ServerPaths paths =
         new ServerPaths(
-            new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
+            new WatchedServer(List.of(), List.of(), folder, List.of(), Optional.empty()),
+            folder,
+            Instant.EPOCH);
     assertTrue(paths.detectWorkingFolderData());
     DescriptionText text = new DescriptionText();
 

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import minos.process.relay.ConnectionOwners;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,6 @@ class WatchedServerTest {
   }
 
   private static WatchedServer server(Integer... ports) {
-    return new WatchedServer(List.of(), List.of(), Path.of("."), List.of(ports));
+    return new WatchedServer(List.of(), List.of(), Path.of("."), List.of(ports), Optional.empty());
   }
 }
