@@ -1,32 +1,40 @@
 package minos.local;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
  * Finds unused ports below the ephemeral range. All clusters in this JVM share a counter, since an
- * assigned port looks free until its server binds it.
+ * assigned port looks free until its server binds it, and again while that server is down. For the
+ * same reason each Minos process takes its ports from blocks that it has claimed: otherwise a
+ * server of another process could answer in place of a node that was killed.
  */
 public final class FreePorts {
   private static final int FIRST_PORT = 10_000;
   private static final int END_PORT_EXCLUSIVE = 30_000;
   private static final int VALID_PORT_MAX = 65_535;
 
-  /** The distance between the first ports of processes with consecutive pids. */
-  private static final int PORTS_PER_PID = 61;
+  private static final int BLOCK_SIZE = 50;
+  private static final int BLOCKS = (END_PORT_EXCLUSIVE - FIRST_PORT) / BLOCK_SIZE;
 
-  /**
-   * The next port to try; the first one depends on the pid, so that Minos processes start at
-   * different ports.
-   */
+  /** Older blocks are given up, so that a long suite leaves ports for other processes. */
+  private static final int CLAIMS_MAX = 10;
+
+  /** The next port to try. The first depends on the pid, so that few were in use a moment ago. */
   private static int nextPort =
-      FIRST_PORT
-          + (int)
-              (ProcessHandle.current().pid() * PORTS_PER_PID % (END_PORT_EXCLUSIVE - FIRST_PORT));
+      FIRST_PORT + (int) (ProcessHandle.current().pid() % BLOCKS) * BLOCK_SIZE;
+
+  /** A claim is a UDP socket on the first port of a block, which ends with its process. */
+  private static final Deque<DatagramSocket> CLAIMS = new ArrayDeque<>();
 
   /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();
@@ -50,12 +58,26 @@ public final class FreePorts {
   public static synchronized int allocate() throws IOException {
     for (int tried = FIRST_PORT; tried < END_PORT_EXCLUSIVE; tried++) {
       int port = nextPort;
-      nextPort = port + 1 < END_PORT_EXCLUSIVE ? port + 1 : FIRST_PORT;
-      if (!RESERVED.remove(port) && take(port)) {
+      boolean beginsBlock = port % BLOCK_SIZE == 0;
+      int following = port + (beginsBlock && !claim(port) ? BLOCK_SIZE : 1);
+      nextPort = following < END_PORT_EXCLUSIVE ? following : FIRST_PORT;
+      if (!beginsBlock && !RESERVED.remove(port) && take(port)) {
         return port;
       }
     }
     throw new IOException("no port from " + FIRST_PORT + " to " + END_PORT_EXCLUSIVE + " is free");
+  }
+
+  private static boolean claim(int firstPort) {
+    if (CLAIMS.size() == CLAIMS_MAX) {
+      CLAIMS.removeFirst().close();
+    }
+    try {
+      CLAIMS.addLast(new DatagramSocket(firstPort, InetAddress.getLoopbackAddress()));
+      return true;
+    } catch (SocketException e) {
+      return false;
+    }
   }
 
   private static boolean take(int port) {

@@ -3,8 +3,12 @@ package minos.local;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.DisplayName;
@@ -22,6 +26,38 @@ class FreePortsTest {
   void has_no_listener() throws IOException {
     try (ServerSocket server = new ServerSocket(0)) {
       assertFalse(FreePorts.reserve(server.getLocalPort()));
+    }
+  }
+
+  @Test
+  void is_in_a_block_that_no_other_process_can_claim() throws IOException {
+    int block = blockOf(FreePorts.allocate());
+
+    assertThrows(BindException.class, () -> claim(block).close());
+  }
+
+  @Test
+  void is_in_no_block_that_another_process_has_claimed() throws IOException {
+    try (DatagramSocket other = claimAfter(blockOf(FreePorts.allocate()))) {
+      for (int i = 0; i < 200; i++) {
+        assertNotEquals(other.getLocalPort(), blockOf(FreePorts.allocate()));
+      }
+    }
+  }
+
+  private static int blockOf(int port) {
+    return port - port % 50;
+  }
+
+  private static DatagramSocket claim(int block) throws IOException {
+    return new DatagramSocket(block, InetAddress.getLoopbackAddress());
+  }
+
+  private static DatagramSocket claimAfter(int block) throws IOException {
+    try {
+      return claim(block + 50);
+    } catch (BindException e) {
+      return claimAfter(block + 50);
     }
   }
 
