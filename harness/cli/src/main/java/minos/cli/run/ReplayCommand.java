@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeList = {
       "0:linearizable, and every fault took effect and was healed",
-      "1:not linearizable (the worst of several runs)",
+      "1:a violation (the worst of several runs)",
       "2:unknown: something could not be checked or verified",
       "254:bad arguments",
       "255:Minos itself failed, or the simulation produced a different history"

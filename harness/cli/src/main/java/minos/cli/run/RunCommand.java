@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     showDefaultValues = false,
     exitCodeList = {
       "0:linearizable, and the faults took effect, were observed and were healed",
-      "1:not linearizable, or not recovered within --recovery",
+      "1:a violation; a hang only with --recovery, a crash with --check-nodes",
       "2:unknown: something could not be checked or verified",
       "254:bad arguments",
       "255:Minos itself failed, or the servers did not start"

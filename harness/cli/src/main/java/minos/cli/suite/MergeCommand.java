@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes, the first that applies:%n",
     exitCodeList = {
-      "1:violation: a case that was expected to pass was not linearizable",
+      "1:violation: a case that was expected to pass was invalid",
       "255:error: Minos or its Docker engine failed, even after retries",
       "2:unknown, or a shard is missing",
       "0:valid: every case that ran passed",

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes, the first that applies:%n",
     exitCodeList = {
-      "1:violation: a case that was expected to pass was not linearizable",
+      "1:violation: a case that was expected to pass was invalid",
       "255:error: Minos or its Docker engine failed, even after retries",
       "2:unknown: something could not be checked, a planted flaw was not caught, or cases that must"
           + " run did not fit into the budget",
@@ -86,7 +86,7 @@ public final class SuiteCommand implements Callable<Integer> {
       names = "--budget",
       paramLabel = "20m",
       description =
-          "Real time for the whole suite, checking included; cases that would not finish in time"
+          "Real time for the suite or shard, checking included; cases that would not finish in time"
               + " are skipped and listed (default: as in the file).")
   private @Nullable Duration budget;
 

@@ -30,8 +30,8 @@ final class ConsistencyOptions {
       paramLabel = "NAME",
       completionCandidates = CompletionCandidates.Consistencies.class,
       description =
-          "Consistency model to check (default: linearizable, or strict-serializable for"
-              + " transactions that append; see: minos list).")
+          "Consistency model to check (default: linearizable; for transactions that append,"
+              + " the level in jepsen.log, or strict-serializable; see: minos list).")
   private @Nullable String consistency;
 
   @Option(
