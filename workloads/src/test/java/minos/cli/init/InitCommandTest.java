@@ -251,7 +251,7 @@ class InitCommandTest {
         "start.sh",
         """
         python3 kv.py kv0 %d one &
-        python3 -c 'import os, sys, time; time.sleep(4); os.execvp("python3", sys.argv[1:])' python3 kv.py kv1 %d two --join localhost:%1$d &
+        python3 -c 'import os, sys, time; time.sleep(6); os.execvp("python3", sys.argv[1:])' python3 kv.py kv1 %d two --join localhost:%1$d &
         """
             .formatted(first, second));
     String url = "curl localhost:" + first;

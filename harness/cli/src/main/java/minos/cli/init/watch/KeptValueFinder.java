@@ -94,7 +94,7 @@ final class KeptValueFinder {
     String replaced = text;
     for (String value :
         sources.keySet().stream()
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .toList()) {
       if (replaced.contains(value)) {
         replaced = replaced.replace(value, "{kept." + nameOf(value) + "}");
