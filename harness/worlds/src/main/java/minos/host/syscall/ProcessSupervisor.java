@@ -67,11 +67,10 @@ public final class ProcessSupervisor extends Supervisor {
       Predicate<Path> isDiagnosticLog,
       SyscallStatistics statistics) {
     private boolean watches(SystemCall call) {
-      return switch (call) {
-        case CONNECT -> redirects.isPresent();
-        case EXIT_GROUP -> false;
-        default -> calls != WatchedCalls.NONE;
-      };
+      if (call == SystemCall.CONNECT) {
+        return redirects.isPresent();
+      }
+      return call != SystemCall.EXIT_GROUP && calls != WatchedCalls.NONE;
     }
   }
 

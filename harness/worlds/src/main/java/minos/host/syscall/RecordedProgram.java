@@ -75,17 +75,18 @@ public final class RecordedProgram {
   }
 
   synchronized void record(CallListener.Call call) throws IOException {
-    switch (call.syscall.effect) {
-      case CONNECT ->
-          ConnectRedirect.destinationOf(call).ifPresent(it -> connectedPorts.add(it.getPort()));
-      case EXIT -> hasSucceeded = (int) call.argument(0) == 0;
-      case WRITE -> recordOutput(call);
-      default -> {
-        Optional<FileCall> fileCall =
-            FileCall.decode(call, /* folder= */ Path.of("/"), /* isInContainer= */ false);
-        if (fileCall.isPresent()) {
-          recordFileCall(fileCall.get());
-        }
+    Effect effect = call.syscall.effect;
+    if (effect == Effect.CONNECT) {
+      ConnectRedirect.destinationOf(call).ifPresent(it -> connectedPorts.add(it.getPort()));
+    } else if (effect == Effect.EXIT) {
+      hasSucceeded = (int) call.argument(0) == 0;
+    } else if (effect == Effect.WRITE) {
+      recordOutput(call);
+    } else {
+      Optional<FileCall> fileCall =
+          FileCall.decode(call, /* folder= */ Path.of("/"), /* isInContainer= */ false);
+      if (fileCall.isPresent()) {
+        recordFileCall(fileCall.get());
       }
     }
   }
