@@ -91,7 +91,7 @@ description:
       init: {image: "init:1", once: true}
     ports: [client]
     clients: db
-    setup: {role: meta, command: ./kv init}
+    setup: {role: meta, before: db, command: ./kv init, keep: {token: /token}}
     client: {redis: "{address}:{client}", user: tester, password: secret}
     events: {json: {node: id, term: epoch, role: state, commit: index}}
   - versions: {old: {command: ./kv1}, new: {command: ./kv5}}
