@@ -36,7 +36,8 @@ class Handler(BaseHTTPRequestHandler):
         if number > 1:
             return self.reply(307)
         count = next(writes)
-        is_droppable = "drop" in bugs or ("drop-ballast" in bugs and self.path.startswith("/40000"))
+        overwrites_ballast = self.path.startswith("/40000") and len(values.get(self.path, [])) > 1
+        is_droppable = "drop" in bugs or ("drop-ballast" in bugs and overwrites_ballast)
         if not (is_droppable and count > 30 and count % 2 == 0):
             values.setdefault(self.path, []).append(value)
         return self.reply(200)

@@ -30,14 +30,17 @@ final class LostWrites {
         .min(Comparator.comparingLong(it -> it.refused().invocation().index()));
   }
 
-  /** Ballast is not in the history, so its counterexample has its final reads. */
+  /**
+   * Ballast is not in the history, and gets final reads only once its loss is proven. Its
+   * counterexample cannot prove that again, since it lacks the writes of other stale values.
+   */
   static boolean isLost(Operation write, Counterexample counterexample, RunFacts run) {
     List<Operation> ofObject = run.onObjectOf(write).toList();
-    boolean isBallast = ofObject.isEmpty();
-    return (isBallast || run.hasUniqueValues())
-        && !new ObjectChanges(isBallast ? counterexample.core() : ofObject)
-            .readsThatProveLossOf(write)
-            .isEmpty();
+    if (ofObject.isEmpty()) {
+      return hasFinalReads(counterexample);
+    }
+    return run.hasUniqueValues()
+        && !new ObjectChanges(ofObject).readsThatProveLossOf(write).isEmpty();
   }
 
   /** Whether the counterexample has enough reads to prove a loss by itself. */
