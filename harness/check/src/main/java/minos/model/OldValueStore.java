@@ -43,6 +43,11 @@ public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialVa
     return returnedWrongValue ? Optional.empty() : nextState;
   }
 
+  /** Whether the outcome of a completed call depends on the value. */
+  public boolean observesState(Call call) {
+    return returnsOldValue(call) || KEY_VALUE.deed(call.f()).orElseThrow() == OneValue.Deed.SWAP;
+  }
+
   private boolean returnsOldValue(Call call) {
     OneValue.Deed operationKind = KEY_VALUE.deed(call.f()).orElseThrow();
     return call.known() && (operationKind == OneValue.Deed.READ || operationKind == updateKind);

@@ -82,7 +82,8 @@ record StoreTrialFaults(
         },
         role.serverSourceLine(node.name())
             + ": the command must also start a server whose {data} exists; move first steps to"
-            + " 'prepare', give a step of 'setup' 'each: start', or leave 'kill' out of 'promises'");
+            + " 'prepare', give a step of 'setup' 'each: start', or leave 'kill' out of"
+            + " 'promises'");
   }
 
   private boolean tryPartition(String node) throws ClusterFailed {

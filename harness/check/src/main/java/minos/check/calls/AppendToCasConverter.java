@@ -35,7 +35,7 @@ final class AppendToCasConverter {
   private static final int NO_WRITE = RegisterTransitions.ANY;
 
   private final OneValue model;
-  private final List<Optional<Deed>> effectByF;
+  private final RegisterRules rules;
   private final Calls calls;
   private final Columns columns;
 
@@ -67,9 +67,9 @@ final class AppendToCasConverter {
    */
   private final Map<Integer, Integer> stringIdByValue = new HashMap<>();
 
-  private AppendToCasConverter(OneValue model, List<Optional<Deed>> effectByF, Calls calls) {
-    this.model = model;
-    this.effectByF = effectByF;
+  private AppendToCasConverter(RegisterRules rules, Calls calls) {
+    this.model = rules.model();
+    this.rules = rules;
     this.calls = calls;
     columns = calls.columns();
   }
@@ -78,16 +78,15 @@ final class AppendToCasConverter {
    * Converts the calls to calls on a register; empty if nothing is appended, or if it is uncertain
    * which appends produced a string.
    */
-  static Optional<RegisterCalls> convert(
-      OneValue model, List<Optional<Deed>> effects, Calls calls) {
-    AppendToCasConverter converter = new AppendToCasConverter(model, effects, calls);
+  static Optional<RegisterCalls> convert(RegisterRules rules, Calls calls) {
+    AppendToCasConverter converter = new AppendToCasConverter(rules, calls);
     return converter.tryCollectParts() && converter.trySplitAll()
         ? Optional.of(converter.registerCalls())
         : Optional.empty();
   }
 
   private Optional<Deed> effect(int call) {
-    return effectByF.get(columns.f(calls.op()[call]));
+    return rules.effectOf(calls, call);
   }
 
   private int argument(int call) {
@@ -118,7 +117,7 @@ final class AppendToCasConverter {
     return isConvertible
         && !appended.isEmpty()
         && appended.stream().noneMatch(written::contains)
-        && !(mayBeNil && mayBeEmptyString);
+        && (rules.isEmptyStringNil() || !(mayBeNil && mayBeEmptyString));
   }
 
   private boolean tryAddCas(int pair, Set<String> written) {
@@ -156,14 +155,18 @@ final class AppendToCasConverter {
       switch (effect(call).orElseThrow()) {
         case READ -> observedValues.add(columns.result(calls.op()[call]));
         case SWAP -> observedValues.add(columns.values().first(argument(call)));
-        case WRITE, DELETE, APPEND -> {}
+        case WRITE, DELETE, APPEND -> {
+          if (rules.returnsOldValue(calls, call)) {
+            observedValues.add(columns.result(calls.op()[call]));
+          }
+        }
       }
     }
     List<Integer> valuesToSplit = new ArrayList<>();
     for (int value : observedValues) {
       String text = asString(value);
-      boolean isPossibleNil = mayBeNil && value == Values.NIL;
-      boolean isPossibleEmpty = mayBeEmptyString && "".equals(text);
+      boolean isPossibleNil = (mayBeNil || rules.isEmptyStringNil()) && value == Values.NIL;
+      boolean isPossibleEmpty = (mayBeEmptyString || rules.isEmptyStringNil()) && "".equals(text);
       if (isPossibleNil || isPossibleEmpty) {
         stringIdByValue.put(value, emptyId);
       } else if (text != null && !text.isEmpty()) {
@@ -269,7 +272,9 @@ final class AppendToCasConverter {
     int[] writtenValues = new int[calls.size()];
     for (int call = 0; call < readValues.length; call++) {
       int argument = argument(call);
-      readValues[call] = RegisterTransitions.ANY;
+      boolean returnsOld = rules.returnsOldValue(calls, call);
+      readValues[call] =
+          returnsOld ? observedId(columns.result(calls.op()[call]), call) : RegisterTransitions.ANY;
       writtenValues[call] = NO_WRITE;
       switch (effect(call).orElseThrow()) {
         case READ -> {
@@ -285,7 +290,8 @@ final class AppendToCasConverter {
         }
         case APPEND -> {
           int partId = partIds.getOrDefault(String.valueOf(asString(argument)), 0);
-          Integer prefixId = prefixByPart.get(partId);
+          Integer prefixId =
+              returnsOld ? Integer.valueOf(readValues[call]) : prefixByPart.get(partId);
           readValues[call] = prefixId == null ? RegisterTransitions.ANY : prefixId;
           writtenValues[call] = prefixId == null ? freshId(call) : concatenatedId(prefixId, partId);
         }

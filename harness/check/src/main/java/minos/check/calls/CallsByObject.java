@@ -18,8 +18,6 @@ import minos.model.Call;
 import minos.model.ExternalModel;
 import minos.model.MismatchCalls;
 import minos.model.Model;
-import minos.model.OneValue;
-import minos.model.OneValue.Deed;
 
 /**
  * Extracts the {@link Calls} on each object from a history. A call is an operation that the checker
@@ -37,22 +35,14 @@ public final class CallsByObject {
   /** Each operation's call number. An operation has only one object, so threads do not conflict. */
   private final int[] callByOperation;
 
-  /**
-   * For the id of each operation name, what it does to a register, such as a read. Empty if the
-   * name is unknown or the model is not a register.
-   */
-  private final List<Optional<Deed>> effects;
+  private final Optional<RegisterRules> registerRules;
 
   public CallsByObject(Model<?> model, Columns columns) {
     this.model = model;
     this.columns = columns;
     byKey = columns.byKey();
     callByOperation = new int[columns.size()];
-    effects =
-        columns.operationNames().stream()
-            .map(
-                f -> model instanceof OneValue oneValue ? oneValue.deed(f) : Optional.<Deed>empty())
-            .toList();
+    registerRules = RegisterRules.of(model, columns);
   }
 
   public Columns columns() {
@@ -78,9 +68,7 @@ public final class CallsByObject {
    * read, write, delete or compare-and-set.
    */
   public Optional<RegisterCalls> registerCalls(int key) {
-    return model instanceof OneValue oneValue
-        ? RegisterCalls.of(oneValue, effects, calls(key, op -> isCrashedRead(op)))
-        : Optional.empty();
+    return registerRules.flatMap(it -> RegisterCalls.of(it, withoutCrashedReads(key, it)));
   }
 
   /**
@@ -88,9 +76,8 @@ public final class CallsByObject {
    * apply.
    */
   public Optional<RegisterCalls> appendsAsRegisterCalls(int key) {
-    return model instanceof OneValue oneValue
-        ? AppendToCasConverter.convert(oneValue, effects, calls(key, op -> isCrashedRead(op)))
-        : Optional.empty();
+    return registerRules.flatMap(
+        it -> AppendToCasConverter.convert(it, withoutCrashedReads(key, it)));
   }
 
   /**
@@ -102,9 +89,8 @@ public final class CallsByObject {
     return calls(key, op -> !columns.isOk(op) && columns.nameOf(op).equals(readName));
   }
 
-  private boolean isCrashedRead(int op) {
-    Optional<Deed> effect = effects.get(columns.f(op));
-    return !columns.isOk(op) && effect.isPresent() && effect.get() == Deed.READ;
+  private Calls withoutCrashedReads(int key, RegisterRules rules) {
+    return calls(key, op -> rules.isCrashedRead(columns, op));
   }
 
   /**

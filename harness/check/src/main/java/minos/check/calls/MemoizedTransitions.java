@@ -26,6 +26,7 @@ import minos.model.MismatchCalls;
 import minos.model.Model;
 import minos.model.Models;
 import minos.model.NondeterministicModel;
+import minos.model.OldValueStore;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
 import minos.model.Stack;
@@ -191,6 +192,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
         && switch (model) {
           case OneValue value ->
               MismatchCalls.is(call) || value.access(call).filter(Access::finds).isPresent();
+          case OldValueStore store -> store.observesState(call);
           case Counter counter -> isReadWithResult(kind);
           case GrowOnlySet set -> isReadWithResult(kind);
           case ListAppend list -> isReadWithResult(kind);

@@ -1,7 +1,6 @@
 package minos.check.calls;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import minos.history.Columns;
@@ -32,7 +31,8 @@ public record RegisterCalls(
     String initialValueText) {
 
   /** Converts the calls; empty if some call is not a read, write, delete or compare-and-set. */
-  static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
+  static Optional<RegisterCalls> of(RegisterRules rules, Calls calls) {
+    OneValue model = rules.model();
     Columns columns = calls.columns();
     Values values = columns.values();
     DenseNumbering valueNumbers = new DenseNumbering();
@@ -41,16 +41,17 @@ public record RegisterCalls(
     Arrays.fill(expected, RegisterTransitions.ANY);
     Arrays.fill(written, RegisterTransitions.ANY);
     int initial = valueNumbers.intern(values.find(model.initial().orElse(null)));
+    int otherNil = rules.isEmptyStringNil() ? values.find("") : Values.NIL;
     for (int call = 0; call < expected.length; call++) {
       int op = calls.op()[call];
-      int argument = columns.argument(op);
-      Optional<Deed> effect = effects.get(columns.f(op)); // one entry per operation name
+      int argument = columns.argument(op) == otherNil ? Values.NIL : columns.argument(op);
+      int result = columns.result(op) == otherNil ? Values.NIL : columns.result(op);
+      Optional<Deed> effect = rules.effectOf(calls, call);
       if (effect.isEmpty()) {
         return Optional.empty();
       }
       switch (effect.get()) {
         case READ -> {
-          int result = columns.result(op);
           // Some models take a read of nil to mean that the result is unknown.
           boolean observesValue = result != Values.NIL || model.nilIsFound();
           expected[call] = observesValue ? valueNumbers.intern(result) : RegisterTransitions.ANY;
@@ -68,6 +69,9 @@ public record RegisterCalls(
         case APPEND -> {
           return Optional.empty();
         }
+      }
+      if (rules.returnsOldValue(calls, call)) {
+        expected[call] = valueNumbers.intern(result);
       }
     }
     int[] columnValueIds = new int[valueNumbers.size()];

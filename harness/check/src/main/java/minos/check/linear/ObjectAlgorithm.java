@@ -25,6 +25,7 @@ import minos.model.FifoQueue;
 import minos.model.GuidedEtcdStore;
 import minos.model.GuidedVersionedRegister;
 import minos.model.Model;
+import minos.model.OldValueStore;
 import minos.model.OneValue;
 import minos.model.VersionedRegister;
 
@@ -39,6 +40,9 @@ sealed interface ObjectAlgorithm {
   /** For string appends that were converted to register calls. */
   record Appends(RegisterCalls registerCalls, Optional<ZoneCheck> zones)
       implements ObjectAlgorithm {}
+
+  /** For updates that return the old value, converted to compare-and-sets of unique values. */
+  record OldValues(RegisterCalls registerCalls, ZoneCheck zones) implements ObjectAlgorithm {}
 
   /**
    * For fenced locks and for registers with repeated values. Finds a linearization, but cannot
@@ -90,6 +94,12 @@ sealed interface ObjectAlgorithm {
                   callsByObject
                       .appendsAsRegisterCalls(key)
                       .map(converted -> new Appends(converted, ZoneCheck.of(converted))));
+      case OldValueStore store ->
+          callsByObject
+              .registerCalls(key)
+              .or(() -> callsByObject.appendsAsRegisterCalls(key))
+              .flatMap(
+                  converted -> ZoneCheck.of(converted).map(it -> new OldValues(converted, it)));
       case Elements set -> {
         Calls calls = callsByObject.withoutCrashedReads(key, /* readName= */ "contains");
         yield ElementwiseSetSearch.of(calls).map(search -> new Elementwise(calls, search));
@@ -141,6 +151,7 @@ sealed interface ObjectAlgorithm {
     return switch (this) {
       case Zones it -> it.registerCalls().observesState();
       case Appends it -> it.registerCalls().observesState();
+      case OldValues it -> it.registerCalls().observesState();
       case OrderOnly it -> it.input().observesState();
       case Elementwise it -> it.search().observesState();
       case Revisions it -> it.guidedInput().observesState();

@@ -93,6 +93,7 @@ record ObjectCheck(
     return switch (algorithm) {
       case ObjectAlgorithm.Zones it -> byZones(it.registerCalls(), it.zones());
       case ObjectAlgorithm.Appends it -> byAppends(it.registerCalls(), it.zones());
+      case ObjectAlgorithm.OldValues it -> byOldValues(it.registerCalls(), it.zones());
       case ObjectAlgorithm.OrderOnly it -> byOrderFinder(it.finder(), it.input());
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
       case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
@@ -104,30 +105,37 @@ record ObjectCheck(
     };
   }
 
-  /**
-   * Searches without limit only if no single pass finds a violation. A search that ends soon still
-   * explains it better, since it knows the first refused call and the possible states.
-   */
+  /** Searches without limit only if no single pass finds a violation. */
   private Verdict refuteOrSearch(SearchInput input) {
+    return refuteInOnePass(input).orElseGet(() -> search(input));
+  }
+
+  /**
+   * A search that ends soon explains a violation better than the pass that found it, since it knows
+   * the first refused call and the possible states.
+   */
+  private Optional<Verdict> refuteInOnePass(SearchInput input) {
     Model<?> model = callsByObject.model();
     Optional<Counterexample> found =
         checker.onlySearches()
             ? Optional.empty()
             : CountBoundsCheck.find(model, input.calls())
                 .or(() -> ValueSourceCheck.find(model, input.calls()));
-    if (found.isEmpty()) {
-      return search(input);
-    }
+    return found.map(it ->
+        explainAfterPass(
+            input,
+            () ->
+                it.certificate() instanceof Certificate.InProse
+                    ? Verdict.invalid(name, it)
+                    : invalid(it)));
+  }
+
+  private Verdict explainAfterPass(SearchInput input, Supplier<Verdict> fallback) {
     Calls calls = input.calls();
     boolean mayEnd = calls.where(calls::isCrashed).count() <= FEW_CRASHED_CALLS;
     long perCall = mayEnd ? CONFIGURATIONS_TO_EXHAUST : CONFIGURATIONS_TO_FIND;
     return explainOrFallBack(
-        () -> input,
-        BASE_CONFIGURATIONS_AFTER_PASS + perCall * calls.size(),
-        () ->
-            found.get().certificate() instanceof Certificate.InProse
-                ? Verdict.invalid(name, found.get())
-                : invalid(found.get()));
+        () -> input, BASE_CONFIGURATIONS_AFTER_PASS + perCall * calls.size(), fallback);
   }
 
   /** Searches only if neither an order nor a contradiction is found at once. */
@@ -206,15 +214,32 @@ record ObjectCheck(
     if (zones.isEmpty()) {
       return byGeneralSearch();
     }
-    return explainOrFallBack(input.calls().size(), () -> appendCounterexample(input, zones.get()));
+    String orderSource = "the strings that were read show the order of the appends";
+    return explainOrFallBack(
+        input.calls().size(),
+        () -> convertedCounterexample(registerCalls, zones.get(), orderSource));
   }
 
-  private Counterexample appendCounterexample(SearchInput input, ZoneCheck zones) {
+  /** The zones decide. They know only compare-and-sets, so they explain as a last resort. */
+  private Verdict byOldValues(RegisterCalls registerCalls, ZoneCheck zones) {
+    if (zones.contradiction().isEmpty()) {
+      return Verdict.valid(name);
+    }
+    SearchInput input = callsByObject.searchInput(key);
+    String orderSource = "the values that were returned show the order of the updates";
+    Supplier<Verdict> lastResort =
+        () -> Verdict.invalid(name, convertedCounterexample(registerCalls, zones, orderSource));
+    return refuteInOnePass(input).orElseGet(() -> explainAfterPass(input, lastResort));
+  }
+
+  private Counterexample convertedCounterexample(
+      RegisterCalls registerCalls, ZoneCheck zones, String orderSource) {
+    SearchInput input = registerCalls.searchInput();
     ZoneRefutation.EarliestViolation earliest =
         ZoneRefutation.findEarliest(input, zones, zones.contradiction().orElseThrow(), budget);
     return noOrderCounterexample(
         input.calls().operation(earliest.violation().call()),
-        "the strings that were read show the order of the appends",
+        orderSource,
         input.calls().operations(earliest.core()));
   }
 

@@ -118,6 +118,8 @@ public record WitnessSearch(
           it.zones().isPresent()
               ? wholeOrder(it.registerCalls().calls(), it.zones().get()::order)
               : bySearch(it.registerCalls().searchInput());
+      case ObjectAlgorithm.OldValues it ->
+          wholeOrder(it.registerCalls().calls(), it.zones()::order);
       case ObjectAlgorithm.OrderOnly(OrderFinder finder, SearchInput input) ->
           finder.order(finder.calls().lastRank()).map(finder.calls()::operationNumbers);
       case ObjectAlgorithm.Elementwise it ->

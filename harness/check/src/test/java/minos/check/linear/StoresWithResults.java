@@ -1,6 +1,7 @@
 package minos.check.linear;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import minos.model.AddAndGetCounter;
 import minos.model.KeyValue;
@@ -18,6 +19,9 @@ final class StoresWithResults {
         versioned(),
         returningOld(OneValue.Deed.WRITE, "put"),
         returningOld(OneValue.Deed.APPEND, "append"),
+        returningOldUniqueValues(OneValue.Deed.WRITE, List.of("get", "put", "put")),
+        returningOldUniqueValues(OneValue.Deed.WRITE, List.of("get", "put", "append")),
+        returningOldUniqueValues(OneValue.Deed.APPEND, List.of("get", "put", "append", "append")),
         addAndGet(),
         numbers(""),
         numbers(" "));
@@ -59,6 +63,25 @@ final class StoresWithResults {
         (f, fresh, random) -> f.equals("get") ? null : "v" + random.nextInt(3),
         (f, argument, state) -> state.orElse(""),
         (f, truth, random) -> "v" + random.nextInt(3));
+  }
+
+  /** These need no search. */
+  private static ModelUnderTest<Optional<Object>> returningOldUniqueValues(
+      OneValue.Deed deed, List<String> fs) {
+    OldValueStore model = new OldValueStore(deed, null);
+    return new ModelUnderTest<>(
+        model.name() + " with unique values and " + fs,
+        model,
+        fs,
+        (f, fresh, random) -> f.equals("get") ? null : fresh + ";",
+        (f, argument, state) -> state.orElse(f.equals("get") ? null : ""),
+        (f, truth, random) ->
+            switch (random.nextInt(4)) {
+              case 0 -> random.nextBoolean() ? null : "";
+              case 1 -> random.nextInt(4) + ";";
+              case 2 -> String.valueOf(truth).replaceAll("[^;]*;$", "");
+              default -> Objects.toString(truth, "") + random.nextInt(6) + ";";
+            });
   }
 
   /** Appends of 1, 11, 111 and so on; without a separator, a text comes apart in several ways. */

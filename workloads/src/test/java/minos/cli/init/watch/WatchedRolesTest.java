@@ -80,8 +80,8 @@ class WatchedRolesTest {
         .describe(text, role -> "command: " + role.servers().getFirst().commandLine().get(1));
 
     assertEquals(
-        "roles: role-1: count: 1 command: router.py role-2: count: 2 after: [role-1] command: shard1.py"
-            + " clients: [role-1]",
+        "roles: role-1: count: 1 command: router.py role-2: count: 2 after: [role-1] command:"
+            + " shard1.py clients: [role-1]",
         withoutComments());
     assertTrue(text.toString().contains("OPEN: do the other roles serve clients"), text::toString);
   }
