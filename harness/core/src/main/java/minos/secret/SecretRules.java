@@ -68,6 +68,8 @@ public final class SecretRules {
               "(?<![\\w/])[\\w.-]+:([^/\\s:]+)@tcp\\(", // Go's user:x@tcp(host)
               // curl -u user:x. Also captures the whole pair, which is sent as one string.
               "(?<!\\S)(?:-u ?|--user[ =])[\"']?([^\\s:]+:([^\\s\"']+))",
+              // Hashes of passwords, in the forms of crypt(3) and CouchDB.
+              "(?<![\\w$-])((?:\\$(?:2[aby]|[56y]|argon2\\w+)\\$|-pbkdf2[-:])[\\w$,=./+:-]{20,})",
               "(?:redis|valkey)-cli\\b[^\\n|;&]*? -a " + VALUE,
               "(?:mysql|mariadb)\\b[^\\n|;&]*? -p" + VALUE)
           .map(Pattern::compile)

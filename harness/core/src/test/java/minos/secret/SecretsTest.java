@@ -49,6 +49,15 @@ class SecretsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {"-pbkdf2-0a1b2c3d4e5f60718293,a4b5c6d7e8f9,10", "$2b$10$Zq7xK9pLw2/Vn4.Rt6Ys8Ub1"})
+  void hides_the_hash_of_a_password_under_any_name(String hash) {
+    String line = "admin = " + hash;
+
+    assertEquals("admin = ***", Secrets.NONE.plus(SecretRules.in(line)).mask(line));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"north-site-7", "north-si"})
   void hides_a_value_that_a_page_cuts_off(String shown, @TempDir Path folder) throws IOException {
     Path page = Files.writeString(folder.resolve("report.html"), "in " + shown + "…");
