@@ -72,12 +72,15 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
             .replace(TextTemplate.BASE64_MODIFIER, "");
     List<String> successFlags =
         commonStatusFlags(answers.stream().filter(RequestProbe::containsProbeValue).toList());
+    // A store that gives a missing key the status of a success may do the same for errors.
+    boolean mayHideErrors = request instanceof ClientCommand || isSuccess(absentAnswer);
     if (!successFlags.isEmpty()) {
       text.line(
           "  ok: " + flagsRule(valueAnswer, successFlags), "errors may have such a status, too");
-    } else if (request instanceof ClientCommand && valueAnswer.text().strip().equals(PROBE_VALUE)) {
+    } else if (mayHideErrors && valueAnswer.text().strip().equals(PROBE_VALUE)) {
       text.line(
-          "  ok: {status: 0, lacks: '(?i)\\b(err(or)?|warn(ing)?|failed|time(d )?out|refused)\\b'}",
+          "  ok: {status: %s, lacks: '(?i)\\b(err(or)?|warn(ing)?|failed|time(d )?out|refused)\\b'}"
+              .formatted(request.statusName(valueAnswer.status())),
           "any other output counts as the value");
     }
     Optional<Answer> refusal =

@@ -30,6 +30,16 @@ class AnswerRulesTest {
     assertTrue(text.toString().contains("OPEN: do followers serve reads?"), text::toString);
   }
 
+  @Test
+  void take_no_error_for_a_value_if_the_store_answers_200_for_an_absent_key() {
+    List<Answer> value = List.of(new Answer(200, RequestProbe.PROBE_VALUE, ""));
+    rules.describeRead(value, 111, new Answer(404, "", ""), 222);
+    assertFalse(text.toString().contains("ok:"), text::toString);
+
+    rules.describeRead(value, 111, new Answer(200, "Error: no rows", ""), 222);
+    assertTrue(text.toString().contains("ok: {status: 200, lacks: '(?i)\\b(err"), text::toString);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"not the leader", "ErrWrongLeader", "leadership lost", ""})
   void leave_it_to_the_user_whether_a_refused_write_never_takes_effect(String error) {
