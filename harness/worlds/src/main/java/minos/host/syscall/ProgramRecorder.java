@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import minos.host.syscall.SystemCall.Effect;
 
@@ -24,6 +25,7 @@ public final class ProgramRecorder implements AutoCloseable {
 
   // Indexes of the fields that follow the name in /proc/PID/stat.
   private static final int PARENT_FIELD = 1;
+  private static final int START_TIME_FIELD = 19;
   private static final int CODE_ADDRESS_FIELD = 23;
   private static final int STACK_ADDRESS_FIELD = 25;
 
@@ -42,6 +44,9 @@ public final class ProgramRecorder implements AutoCloseable {
    */
   private final Map<String, RecordedProgram> programsByAddresses =
       Collections.synchronizedMap(new LinkedHashMap<>());
+
+  /** The key has a process's id and start time, since ids are reused. */
+  private final Map<String, RecordedProgram> latestProgramByProcess = new ConcurrentHashMap<>();
 
   /** Whether this machine can record a shell command without changing its behavior. */
   public static boolean canWatch(String command) {
@@ -85,7 +90,13 @@ public final class ProgramRecorder implements AutoCloseable {
     List<String> status = statusFields(call.threadId);
     RecordedProgram program = programsByAddresses.get(addressesIn(status));
     if (program == null) {
-      program = new RecordedProgram(call, programOf(Long.parseLong(status.get(PARENT_FIELD))));
+      String process = call.threadId + " " + status.get(START_TIME_FIELD);
+      program =
+          new RecordedProgram(
+              call,
+              programOf(Long.parseLong(status.get(PARENT_FIELD))),
+              Optional.ofNullable(latestProgramByProcess.get(process)));
+      latestProgramByProcess.put(process, program);
       programsByAddresses.put(addressesIn(status), program);
     }
     return program;

@@ -11,10 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import minos.host.syscall.SystemCall.Effect;
 
 /** What one program has done under a {@link ProgramRecorder}, with its threads and forks. */
@@ -28,6 +30,7 @@ public final class RecordedProgram {
 
   private final Launch launch;
   private final Optional<RecordedProgram> parent;
+  private final Optional<RecordedProgram> replaced;
   private final Set<FileUse> uses = new LinkedHashSet<>();
   private final Map<Path, String> textsRead = new LinkedHashMap<>();
   private final Set<Integer> connectedPorts = new LinkedHashSet<>();
@@ -67,10 +70,14 @@ public final class RecordedProgram {
 
   public record FileUse(UseKind kind, Path file) {}
 
-  RecordedProgram(CallListener.Call firstCall, Optional<RecordedProgram> parent)
+  RecordedProgram(
+      CallListener.Call firstCall,
+      Optional<RecordedProgram> parent,
+      Optional<RecordedProgram> replaced)
       throws IOException {
     this.launch = Launch.of(firstCall.threadId);
     this.parent = parent;
+    this.replaced = replaced;
     parent.ifPresent(it -> it.children.add(this));
   }
 
@@ -124,6 +131,11 @@ public final class RecordedProgram {
 
   public Launch launch() {
     return launch;
+  }
+
+  /** This program, and those that its process ran before it, the latest first. */
+  public List<RecordedProgram> execChain() {
+    return Stream.iterate(this, Objects::nonNull, it -> it.replaced.orElse(null)).toList();
   }
 
   /** Whether this is the other program, or was started by it, perhaps through further programs. */

@@ -6,8 +6,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minos.host.syscall.RecordedProgram;
 import minos.host.syscall.RecordedProgram.Launch;
 import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
@@ -55,6 +57,33 @@ final class ServerCommand {
   private static boolean isInheritedFromMinos(String assignment) {
     String[] nameAndValue = assignment.split("=", 2);
     return nameAndValue[1].equals(System.getenv(nameAndValue[0]));
+  }
+
+  /** How to start a server; its folder is the one in which it resolves relative paths. */
+  static Launch launchOf(RecordedProgram server, Path project) {
+    Launch first = installedLauncher(server, project).orElse(server).launch();
+    return new Launch(
+        first.commandLine(), first.environment(), server.launch().folder(), first.hasInput());
+  }
+
+  /**
+   * The installed shell script that has turned into this server, if it has first changed to a
+   * folder of its own, as the script of an Erlang release does. The server's own command line would
+   * not work without that folder and the script's PATH.
+   */
+  static Optional<RecordedProgram> installedLauncher(RecordedProgram server, Path project) {
+    Path serverFolder = server.launch().folder();
+    return server.execChain().stream()
+        .filter(
+            it -> !serverFolder.startsWith(project) && !it.launch().folder().equals(serverFolder))
+        .filter(it -> {
+          List<String> argv = it.launch().commandLine();
+          return argv.size() > 1
+              && argv.getFirst().matches("(.*/)?(ba|da)?sh")
+              && argv.get(1).startsWith("/")
+              && !Path.of(argv.get(1)).startsWith(project);
+        })
+        .findFirst();
   }
 
   /** The command line, with a folder for its program only if Minos's own PATH lacks that. */
@@ -146,24 +175,31 @@ final class ServerCommand {
   }
 
   /**
-   * Returns a question to the user for each file in the command that is machine-specific or was
-   * built during startup.
+   * Returns questions to the user about the files in the command that were built during startup, or
+   * are machine-specific.
    */
   static Stream<String> openQuestions(String command, Path project, Instant startTime) {
-    return Stream.of(command.split("[\\s=:']+"))
-        .distinct()
-        .filter(word -> word.contains("/") && project.resolve(word).toFile().isFile())
-        .flatMap(word -> {
-          if (project.resolve(word).toFile().lastModified() > startTime.toEpochMilli()) {
-            return Stream.of(
+    Predicate<String> isNew =
+        file -> project.resolve(file).toFile().lastModified() > startTime.toEpochMilli();
+    List<String> files =
+        Stream.of(command.split("[\\s=:']+"))
+            .distinct()
+            .filter(word -> word.contains("/") && project.resolve(word).toFile().isFile())
+            .toList();
+    List<String> machineSpecific =
+        files.stream()
+            .filter(isNew.negate())
+            .filter(it -> it.matches("/(?!(usr|bin|etc)/).*"))
+            .toList();
+    return Stream.concat(
+        files.stream()
+            .filter(isNew)
+            .map(it ->
                 "what builds %s? Your --start command did, but a run will not, so it would test stale code"
-                    .formatted(word));
-          }
-          boolean isMachineSpecific = word.matches("/(?!(usr|bin|etc)/).*");
-          return isMachineSpecific
-              ? Stream.of(
-                  "do other machines have %s? If not, name it from this folder".formatted(word))
-              : Stream.empty();
-        });
+                    .formatted(it)),
+        Stream.of(String.join(" and ", machineSpecific))
+            .filter(it -> !it.isEmpty())
+            .map(it ->
+                "do other machines have %s? If not, use a path from this folder".formatted(it)));
   }
 }

@@ -66,7 +66,11 @@ final class WatchedCluster implements AutoCloseable {
    * @param recorder empty if system calls cannot be watched
    */
   private record StartedCommand(
-      String command, Process guard, String marker, Optional<ProgramRecorder> recorder) {
+      String command,
+      Path project,
+      Process guard,
+      String marker,
+      Optional<ProgramRecorder> recorder) {
     List<RecordedProgram> programs() {
       return recorder.map(ProgramRecorder::programs).orElse(List.of());
     }
@@ -99,7 +103,7 @@ final class WatchedCluster implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log)
             .start();
-    StartedCommand started = new StartedCommand(command, guard, marker, recorder);
+    StartedCommand started = new StartedCommand(command, folder, guard, marker, recorder);
     commands.add(started);
     boolean unusedHasStarted =
         Polling.until(
@@ -219,7 +223,7 @@ final class WatchedCluster implements AutoCloseable {
         try {
           Launch launch =
               goRun.isEmpty() && recording.isPresent()
-                  ? recording.get().launch()
+                  ? ServerCommand.launchOf(recording.get(), started.project())
                   : Launch.of(goRun.orElse(process).pid());
           servers.add(
               new WatchedServer(
@@ -233,7 +237,10 @@ final class WatchedCluster implements AutoCloseable {
         }
       }
     }
-    return servers;
+    return servers.stream()
+        .filter(
+            it -> servers.stream().noneMatch(other -> other.launcherStarts(it, started.project())))
+        .toList();
   }
 
   private static List<String> commandLine(ProcessHandle process) {

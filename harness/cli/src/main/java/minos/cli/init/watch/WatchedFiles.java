@@ -57,7 +57,7 @@ record WatchedFiles(List<ServerPaths> serverPaths, List<FileUse> uses, Set<Path>
           "faults damage these; remove this line if they have no checksums");
     }
     if (!uses.isEmpty() && uses.stream().noneMatch(it -> it.kind() == UseKind.SYNCED)) {
-      text.line("# No server called fsync for the writes of init.");
+      text.line("# init saw no fsync for its writes; it cannot see those through AIO or io_uring.");
     }
   }
 

@@ -53,7 +53,8 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
 
   /**
    * A helper, such as a key service, knows no other server, but all replicas connect to it. So does
-   * a primary with its replicas, but those do not talk to each other.
+   * a primary with its replicas, but those do not talk to each other. So may a replica that the
+   * others found at run time, but its port is not in their settings.
    */
   private boolean isHelper(WatchedServer server) {
     List<WatchedServer> replicas =
@@ -66,6 +67,7 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     return isOnlyUsed
         && (isLikeTarget(server)
             ? replicas.stream().anyMatch(it -> replicas.stream().anyMatch(it::hasConnectedTo))
+                && replicas.stream().allMatch(it -> it.knowsOf(server))
             : servers.stream().filter(server::isLike).count() == 1);
   }
 

@@ -62,6 +62,18 @@ record WatchedServer(
     return runsSameProgramAs(other) && ports.size() == other.ports.size();
   }
 
+  /** Whether its installed launcher has also started the other, such as Erlang's port mapper. */
+  boolean launcherStarts(WatchedServer other, Path project) {
+    return !equals(other)
+        && recording.stream()
+            .flatMap(own -> {
+              List<RecordedProgram> chain = own.execChain();
+              return ServerCommand.installedLauncher(own, project).stream()
+                  .flatMap(launcher -> chain.subList(0, chain.indexOf(launcher) + 1).stream());
+            })
+            .anyMatch(it -> other.recording.filter(own -> own.descendsFrom(it)).isPresent());
+  }
+
   boolean hasConnectedTo(WatchedServer other) {
     return !equals(other)
         && recording.stream()

@@ -33,6 +33,7 @@ class WatchedScriptTest {
       for word; do
         case $word in
           [0-9]*) exec 3<>/dev/tcp/127.0.0.1/$word ;;
+          found) exec 3<>/dev/tcp/127.0.0.1/$(<registry) ;;
           init) echo "Root Token: t0k-Zq81" ;;
           fail) exit 1 ;;
           save) echo >saved ;;
@@ -103,6 +104,33 @@ class WatchedScriptTest {
   }
 
   @Test
+  void starts_a_server_by_its_installed_script_if_that_changes_its_folder(@TempDir Path installed)
+      throws Exception {
+    Path script =
+        Files.writeString(
+            installed.resolve("kv"), "cd \"$1\"; head -1 /dev/null; exec cat /dev/null");
+    List<RecordedProgram> programs = record("sh %s /; sh %1$s .; true".formatted(script));
+    Path project = folder.toRealPath();
+    List<RecordedProgram> servers = named("cat", programs);
+
+    assertEquals(
+        List.of(List.of("sh", script.toString(), "/"), List.of("cat", "/dev/null")),
+        servers.stream().map(it -> ServerCommand.launchOf(it, project).commandLine()).toList());
+    WatchedServer first = server(0, Optional.of(servers.getFirst()));
+    assertEquals(
+        List.of(true, false),
+        named("head", programs).stream()
+            .map(it -> first.launcherStarts(server(1, Optional.of(it)), project))
+            .toList());
+  }
+
+  private static List<RecordedProgram> named(String name, List<RecordedProgram> programs) {
+    return programs.stream()
+        .filter(it -> it.launch().commandLine().getFirst().equals(name))
+        .toList();
+  }
+
+  @Test
   void masks_a_key_that_no_step_has_printed() throws Exception {
     String setup = setupOf("ctl $A login Zk3vQ9rT7wLp2XyB8nMd");
 
@@ -116,15 +144,14 @@ class WatchedScriptTest {
     "ctl $B $C; ctl $C; ctl, server helper",
     "ctl $C; ctl $C; ctl, server", // C is a primary
     "ctl $B $C; ctl; ctl, server", // B does without C
+    "ctl $B found; ctl found; ctl, server", // nobody was told of C
     "ctl $B $C; ctl $C; ctl $A, server"
   })
   void takes_a_server_for_a_helper_if_replicas_that_know_each_other_only_use_it(
       String script, String roleNames) throws Exception {
     List<WatchedServer> servers = new ArrayList<>();
-    for (RecordedProgram program : record(script)) {
-      if (program.launch().commandLine().getFirst().equals("ctl")) {
-        servers.add(server(servers.size(), Optional.of(program)));
-      }
+    for (RecordedProgram program : named("ctl", record(script))) {
+      servers.add(server(servers.size(), Optional.of(program)));
     }
 
     assertEquals(
@@ -164,7 +191,8 @@ class WatchedScriptTest {
   }
 
   private WatchedServer server(int index, Optional<RecordedProgram> recording) {
-    return new WatchedServer(List.of(), List.of("kv"), folder, List.of(port(index)), recording);
+    List<String> command = recording.map(it -> it.launch().commandLine()).orElse(List.of("kv"));
+    return new WatchedServer(List.of(), command, folder, List.of(port(index)), recording);
   }
 
   /** The key {@code setup} for a script that talks to one server, at port A. */
@@ -190,7 +218,7 @@ class WatchedScriptTest {
 
   private List<RecordedProgram> record(String script) throws Exception {
     String definitions =
-        "A=%d B=%d C=%d; ctl() { (exec -a ctl bash client \"$@\"); }; "
+        "A=%d B=%d C=%d; echo $C >registry; ctl() { (exec -a ctl bash client \"$@\"); }; "
             .formatted(port(0), port(1), port(2));
     try (ProgramRecorder recorder = new ProgramRecorder(folder.resolve("calls"))) {
       int unusedExitCode =
