@@ -2,6 +2,7 @@ package minos.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +84,13 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
      * @param problem what went wrong, and on a second line what to change
      */
     void onFault(String fault, Optional<String> problem);
+
+    /**
+     * Called if the other nodes took over from a killed one later than the description expects.
+     *
+     * @param takeover a value of that key that would suffice
+     */
+    void onSlowFailover(Duration outage, Duration takeover);
 
     /**
      * Called at the end if an answer was not as expected.
@@ -255,11 +263,7 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
           .roles()
           .nodes(role -> role.use() != NodeRole.Use.SPARE)
           .forEach(node -> reportStarted(listener, placeholders, node));
-      List<String> clientNodes = new ArrayList<>(cluster.roles().clientNodes());
-      Optional<String> leader = cluster.leader().filter(clientNodes::contains);
-      Comparator<String> leaderFirst =
-          Comparator.comparing(node -> !leader.equals(Optional.of(node)));
-      clientNodes.sort(leaderFirst);
+      List<String> clientNodes = clientNodesLeaderFirst(cluster);
       StoreTrialSender sender =
           new StoreTrialSender(placeholders, keys, listener, new AtomicInteger());
       // The probe is a write to a separate key, retried until some node accepts it.
@@ -299,6 +303,13 @@ public record StoreTrial(StoreDescription store, Optional<String> workload) {
       }
       return asExpected && !hasFailedFault;
     }
+  }
+
+  private static List<String> clientNodesLeaderFirst(Cluster cluster) {
+    Optional<String> leader = cluster.leader();
+    return cluster.roles().clientNodes().stream()
+        .sorted(Comparator.comparing(node -> !leader.equals(Optional.of(node))))
+        .toList();
   }
 
   private void reportStarted(Listener listener, ClusterPlaceholders placeholders, String node) {

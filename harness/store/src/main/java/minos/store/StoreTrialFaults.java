@@ -41,6 +41,12 @@ record StoreTrialFaults(
   /** Only a safeguard: each start and each partition has its own, shorter limit. */
   private static final Duration FAULT_LIMIT = Duration.ofMinutes(10);
 
+  private static final int SMALLEST_CLUSTER_WITH_FAILOVER = 3;
+
+  private interface Steps {
+    void run() throws FaultNotInjected, ClusterFailed;
+  }
+
   /** Machines and attached servers get none: a trial keeps no journal from which to heal them. */
   static Set<Capability> capabilitiesIn(World world, StoreDescription store, int nodes) {
     if (world.isRemote() || store.attachment().isPresent()) {
@@ -73,17 +79,41 @@ record StoreTrialFaults(
 
   private boolean tryRestart(Node node) throws ClusterFailed {
     RoleDescription role = store.roleOf(node.name());
-    return attempt(
-        "kill " + node.name() + ", and start it again",
-        () -> {
-          node.kill();
-          node.start();
-          return node.state();
-        },
-        role.serverSourceLine(node.name())
-            + ": the command must also start a server whose {data} exists; move first steps to"
-            + " 'prepare', give a step of 'setup' 'each: start', or leave 'kill' out of"
-            + " 'promises'");
+    List<Duration> outages = new ArrayList<>();
+    boolean servesAgain =
+        attempt(
+            "kill " + node.name() + ", and start it again",
+            () -> {
+              perform(() -> {
+                node.kill();
+                return node.state();
+              });
+              if (cluster.roles().mainRole().nodes().size() >= SMALLEST_CLUSTER_WITH_FAILOVER) {
+                awaitWrite().ifPresent(outages::add);
+              }
+              perform(() -> {
+                node.start();
+                return node.state();
+              });
+            },
+            role.serverSourceLine(node.name())
+                + ": the command must also start a server whose {data} exists; move first steps to"
+                + " 'prepare', give a step of 'setup' 'each: start', or leave 'kill' out of"
+                + " 'promises'");
+    // An election timeout is usually drawn from a range that ends at twice its start.
+    outages.stream()
+        .filter(it -> it.compareTo(store.failoverTime()) > 0)
+        .forEach(it ->
+            listener.onSlowFailover(it, Duration.ofSeconds(it.multipliedBy(2).toSeconds() + 1)));
+    return servesAgain;
+  }
+
+  /** Returns how long it took until a write succeeded; empty if none did. */
+  private Optional<Duration> awaitWrite() throws ClusterFailed {
+    long startNanos = time.nanos();
+    return isServing.holds()
+        ? Optional.of(Duration.ofNanos(time.nanos() - startNanos))
+        : Optional.empty();
   }
 
   private boolean tryPartition(String node) throws ClusterFailed {
@@ -94,20 +124,21 @@ record StoreTrialFaults(
     return others.isEmpty()
         || attempt(
             "cut " + node + " off, and heal that",
-            () -> {
-              var unusedCut =
-                  cluster.network().drop(PartitionShape.separateGroups(List.of(node), others));
-              return cluster.network().heal();
-            },
+            () ->
+                perform(() -> {
+                  var unusedCut =
+                      cluster.network().drop(PartitionShape.separateGroups(List.of(node), others));
+                  return cluster.network().heal();
+                }),
             store.roleOf(node).sourceLine("member")
                 + ": servers must reach each other at the addresses that Minos gives them, or"
                 + " leave 'partition' out of 'promises'");
   }
 
-  private boolean attempt(String what, Callable<?> fault, String remedy) throws ClusterFailed {
+  private boolean attempt(String what, Steps fault, String remedy) throws ClusterFailed {
     Optional<String> problem;
     try {
-      perform(fault);
+      fault.run();
       problem =
           isServing.holds()
               ? Optional.empty()

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -160,6 +161,36 @@ class TryCommandTest {
   }
 
   @Test
+  void names_the_takeover_that_a_slow_failover_needs() throws Exception {
+    // Writes fail from the first one that finds n1 down, until 3 s later.
+    Files.writeString(
+        folder.resolve("write.sh"),
+        """
+        kill -0 "$(cat n1.pid)" || { [ -e down ] || date -d '3 seconds' +%s%N >down; }
+        [ ! -e down ] || [ "$(date +%s%N)" -gt "$(cat down)" ] || exit 1
+        echo "$2" >"r$1"
+        """);
+    Files.writeString(
+        folder.resolve("server.sh"),
+        "echo $$ >n$1.pid; exec python3 -m http.server -b 127.0.0.1 $2");
+    String store =
+        """
+        name: slow
+        command: sh server.sh {number} {client}
+        ports: [client]
+        promises: {faults: [kill]}
+        read: {command: "cat r{key}", absent: 1}
+        write: {command: "sh write.sh {key} {value}"}
+        takeover: 1s
+        """;
+
+    assertEquals(
+        0, run(Files.writeString(folder.resolve("a.yaml"), store), "--nodes", "3"), out::toString);
+    assertTrue(
+        out.toString().matches("(?s).*advice .* needs 'takeover: ([6-9]|1\\d)s'.*"), out::toString);
+  }
+
+  @Test
   void names_the_line_of_a_command_that_works_only_once() throws Exception {
     String store = Files.readString(PROGRAMS.resolve("store.yaml"));
     Files.writeString(
@@ -203,6 +234,9 @@ class TryCommandTest {
 
           @Override
           public void onFault(String fault, Optional<String> problem) {}
+
+          @Override
+          public void onSlowFailover(Duration outage, Duration takeover) {}
 
           @Override
           public void onServerLog(String node, String output) {}

@@ -124,9 +124,10 @@ public final class InitCommand implements Callable<Integer> {
     }
     console.say("Wrote " + file + ".");
     for (String variable : Masker.unsetVariablesIn(text)) {
+      long line = text.substring(0, text.indexOf("{env." + variable + "}") + 1).lines().count();
       console.say(
-          "  It has {env.%s} in place of a secret; set %1$s before you run Minos again."
-              .formatted(variable));
+          "  Line %d has {env.%s} in place of a secret; set %2$s before you run Minos again."
+              .formatted(line, variable));
     }
     text.lines()
         .filter(line -> line.contains(DescriptionText.OPEN_QUESTION_PREFIX))
@@ -136,7 +137,11 @@ public final class InitCommand implements Callable<Integer> {
       return ExitCode.VALID;
     }
     long tryStartMillis = WallClock.now().toEpochMilli();
-    int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
+    TryCommand trial = new TryCommand(console);
+    int exitCode = trial.perform(file, RunDescription.EMPTY);
+    if (trial.takeoverLine().isPresent()) {
+      append(file, trial.takeoverLine().get());
+    }
     // "minos try" gives each server a new data folder, so the data files that the servers used
     // while init watched them should not change.
     Optional<Path> reusedDataFile =
@@ -148,6 +153,15 @@ public final class InitCommand implements Callable<Integer> {
             "%sthe servers still write to %s; make them use {data}, or a run will start with old values"
                 .formatted(DescriptionText.OPEN_QUESTION_PREFIX, it)));
     return reusedDataFile.isEmpty() ? exitCode : ExitCode.UNKNOWN;
+  }
+
+  private void append(Path file, String line) throws BadArguments {
+    try {
+      Path unused = Files.writeString(file, "\n" + line + "\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new BadArguments("cannot write " + file + ": " + e.getMessage());
+    }
+    console.say("Added '" + line + "' to " + file + ".");
   }
 
   private WatchedDescription.Result describe(Path folder) throws IOException, BadArguments {

@@ -1,6 +1,7 @@
 package minos.cli.init;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.store.StoreTrial;
 import minos.text.MinosCommandName;
+import minos.time.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -61,6 +63,8 @@ public final class TryCommand implements Callable<Integer> {
           RunOptions.WORKLOAD.help(
               "Try only this workload, after its setup (default: all that the store can run)."));
 
+  private Optional<String> takeoverLine = Optional.empty();
+
   public TryCommand(Console console) {
     this.console = console;
   }
@@ -98,6 +102,11 @@ public final class TryCommand implements Callable<Integer> {
             + file
             + workload.map(it -> " --workload " + it).orElse(""));
     return ExitCode.VALID;
+  }
+
+  /** The line that the description needs, if the trial has seen a slow failover. */
+  Optional<String> takeoverLine() {
+    return takeoverLine;
   }
 
   private final class Printer implements StoreTrial.Listener {
@@ -150,6 +159,14 @@ public final class TryCommand implements Callable<Integer> {
           problem
               .map(it -> "  WRONG       " + it.replace("\n", "\n" + " ".repeat(LABEL_WIDTH)))
               .orElse("  the store serves again"));
+    }
+
+    @Override
+    public void onSlowFailover(Duration outage, Duration takeover) {
+      takeoverLine = Optional.of("takeover: " + takeover.toSeconds() + "s");
+      console.say(
+          "  advice      the other nodes took %s to accept a write, so the description needs '%s'"
+              .formatted(Durations.readable(outage.toNanos()), takeoverLine.orElseThrow()));
     }
 
     @Override
