@@ -32,7 +32,7 @@ class FailingStoreNeverPassesTest {
       delimiter = '|',
       textBlock =
           """
-          one-writer    | nodes: 3, faults: kill-n1, fault-interval: 6s, time: 7s | 2 | writes started after the first
+          one-writer    | nodes: 3, faults: kill-n1, fault-interval: 6s, time: 7s | 2 | writes succeeded that began
           refuses       | time: 6s, rate: 200                                     | 2 | unavailability: served too little
           first-start   | time: 2s                                                | 2 | crash: KeyError
           dead-thread   | time: 2s                                                | 1 | A thread of n1 has died

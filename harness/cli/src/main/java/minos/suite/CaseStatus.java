@@ -22,6 +22,9 @@ public enum CaseStatus implements Labelled {
 
   /** The label to follow a count, pluralized if needed: {@code not run}, {@code violations}. */
   String labelForCount(long count) {
+    if (this == UNAVAILABLE) {
+      return "skipped"; // "2 unavailable" reads as if the store had been down
+    }
     boolean isPlural = count != 1 && (this == VIOLATION || this == ERROR);
     return label().replace('-', ' ') + (isPlural ? "s" : "");
   }

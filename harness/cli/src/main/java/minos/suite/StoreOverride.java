@@ -117,8 +117,7 @@ public record StoreOverride(
                 && !options.containsKey(NODES))
         .ifPresent(count ->
             dropped.add(
-                "cases for %s nodes run on the %s of the description"
-                    .formatted(testCase.option(NODES), count)));
+                "all cases run on %s nodes, the 'count' in the description".formatted(count)));
     return dropped;
   }
 

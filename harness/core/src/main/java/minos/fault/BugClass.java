@@ -31,7 +31,8 @@ public enum BugClass {
     static final String ROUTE_LINKS =
         "let servers reach their peers at {PORT.link}, or run in containers";
     static final String START_SERVERS = "let Minos start the servers";
-    static final String CONTROL_DISKS = "run as plain processes on Linux, or in containers as root";
+    static final String CONTROL_DISKS =
+        "run as plain processes on Linux, or in containers as root, without AIO";
     static final String NAME_FILES = "name the store's files in 'files'";
 
     private Remedy() {}

@@ -145,7 +145,10 @@ public record ResolvedRun(
     BadArguments.unless(
         supportedWorkloads.isEmpty(),
         "--workload %s: %s supports only %s"
-            .formatted(workload.name(), system.name(), supportedWorkloads.orElse("")));
+            .formatted(
+                workload.name(),
+                system.needsProgram() ? "this store" : system.name(),
+                supportedWorkloads.orElse("")));
     BadArguments.unless(
         system.needsProgram() || options.get(PROGRAM).isEmpty(),
         "--program does not apply to %s; use --system exec, maelstrom or cs3700 for a program of your own"

@@ -244,7 +244,7 @@ record CoverageGaps(
             .max();
     if (longest.isPresent()) {
       String reason =
-          "the longest in a run lasted " + RunTrustCheck.formatSeconds(longest.getAsLong());
+          "in one run, the longest lasted " + RunTrustCheck.formatSeconds(longest.getAsLong());
       gaps.add(
           new NotTested(
               FAULTS,

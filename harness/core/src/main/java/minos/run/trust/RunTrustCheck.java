@@ -281,12 +281,11 @@ public final class RunTrustCheck {
     return faultsWithOutage(result)
         .filter(fault -> fault.availability().failover().lateWrites() >= OUTAGE_WRITES_MIN)
         .map(fault ->
-            ("%s left a majority intact for %s, but none of the %d writes started after"
-                    + " the first %s succeeded; if the store needs longer to elect a leader, raise"
-                    + " 'takeover'.")
+            ("%s left a majority intact, but none of the %d writes succeeded that began more than"
+                 + " %s after it, and before its healing began; if the store needs longer to elect"
+                 + " a leader, raise 'takeover'.")
                 .formatted(
                     FaultTrustCheck.labelWithTime(fault),
-                    formatSeconds(fault.activeNanos()),
                     fault.availability().failover().lateWrites(),
                     formatSeconds(result.servers().failoverNanos())));
   }

@@ -147,7 +147,7 @@ class DepthGapsTest {
     run.inject("disk-flip-log-one");
     assertGaps();
     run.inject("pause-one");
-    assertEquals("the longest in a run lasted 3.0 s", first().reason());
+    assertEquals("in one run, the longest lasted 3.0 s", first().reason());
   }
 
   @Test

@@ -245,8 +245,8 @@ class RunTrustCheckTest {
         reasons
             .getFirst()
             .matches(
-                "Fault kill-minority at 2.0 s left a majority intact for [3-6].\\d s, but none of"
-                    + " the \\d+ writes started after the first 3.0 s succeeded; .*"),
+                "Fault kill-minority at 2.0 s left a majority intact, but none of the \\d+ writes"
+                    + " succeeded that began more than 3.0 s after it, .*"),
         reasons::toString);
     Fault flip = Fault.byLabel("disk-flip-log-one").orElseThrow();
     FaultRecord damage =

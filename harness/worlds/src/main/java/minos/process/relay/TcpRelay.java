@@ -300,7 +300,8 @@ final class TcpRelay implements Network, AutoCloseable {
       throw new FaultNotInjected(
           "these connections bypass Minos, so it cannot cut them: "
               + String.join(", ", direct)
-              + "; give each node the link ports of the others, which Minos relays");
+              + "; make the servers listen on the ports that Minos gives them, or reach each other"
+              + " at {PORT.link}, which Minos relays");
     }
     nextBypassCheckNanos = time.nanos() + BYPASS_CHECK_INTERVAL_NANOS;
   }
