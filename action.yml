@@ -18,7 +18,7 @@ inputs:
     description: "More options of minos suite, such as: --nodes 5 --budget 20m. Your --night, --budget and --findings replace those of the action."
     default: ""
   url:
-    description: "Address of minos-VERSION-linux-x64.tar.gz, or of the archive for the runner's architecture. Without it Minos is built from this repository, in two minutes."
+    description: "Address of minos-VERSION-linux-x64.tar.gz, or of the archive for the runner's architecture. Without it Minos is built from this repository, in two minutes; that needs JDK 25 and Maven 3.10 on the runner."
     default: ""
   report:
     description: "The folder of the report, and the name of the artifact that keeps it, with - for each /. A name that is taken gets a suffix."
@@ -62,7 +62,7 @@ runs:
           echo "$RUNNER_TEMP/minos/bin" >> "$GITHUB_PATH"
         else
           # The suffix is X64 also on Ubuntu for arm64, and arm64 on macOS. Without any, the launcher searches.
-          for jdk in JAVA_HOME_{25,21}_{"$RUNNER_ARCH",arm64,X64}; do
+          for jdk in JAVA_HOME_25_{"$RUNNER_ARCH",arm64,X64}; do
             if [ -n "${!jdk:-}" ]; then
               echo "MINOS_JAVA_HOME=${!jdk}" >> "$GITHUB_ENV"
               break

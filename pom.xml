@@ -31,7 +31,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same jars; the launcher and the image rely on it. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -56,29 +56,26 @@
     <test.agent></test.agent>
     <documentation.phase>install</documentation.phase>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
-    <clojure.version>1.12.7</clojure.version>
-    <!-- 2.51 and 2.52 name an artifact that Maven Central does not have. -->
-    <errorprone.version>2.50.0</errorprone.version>
+    <clojure.version>1.12.8</clojure.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
-    <groovy.version>5.1.3</groovy.version>
+    <groovy.version>6.0.2</groovy.version>
     <grpc.version>1.84.0</grpc.version>
-    <h2.version>2.5.252</h2.version>
-    <httpcore.version>5.4.4</httpcore.version>
+    <h2.version>2.6.260</h2.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <jna.version>5.19.1</jna.version>
-    <jackson.version>2.23.0</jackson.version>
-    <!-- 3.30.17 names a parent that Maven Central does not have. -->
-    <jline.version>3.30.16</jline.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jline.version>4.7.1</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <!-- 7.9.0 and 8.0.0 name an artifact that Maven Central does not have. -->
-    <kubernetes.version>7.8.0</kubernetes.version>
-    <logback.version>1.6.8</logback.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <okio.version>3.18.2</okio.version>
+    <kubernetes.version>8.0.0</kubernetes.version>
+    <logback.version>1.6.10</logback.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <okio.version>3.19.0</okio.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <wire.version>7.2.2</wire.version>
@@ -316,10 +313,11 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Sets build.version for manifests: 0.7.0+COMMIT, with .changed if files differ from the commit; 0.7.0 without git. -->
+          <!-- Sets build.version for manifests: 0.7.0+COMMIT, with .changed if files differ from the commit; 0.7.0 without git.
+               It would warn of every property that Maven has already, so .mvn/jvm.config shows only its errors. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
           <executions>
             <execution>
               <id>build-version</id>
@@ -361,7 +359,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -371,37 +369,45 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -411,25 +417,17 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <!-- If Maven itself runs on JDK 21 or later, one warm javac compiles all modules, in half the time. Otherwise each gets a process. -->
           <parameters>true</parameters>
           <compilerArgs>
             <!-- Texts are put together without a bootstrap of each place: Minos starts sooner. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- Halves the processor time of a javac that lives for seconds. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <!-- As in test.pages. -->
-            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-XX:+UseTransparentHugePages</arg>
-            <arg>-J-Xlog:pagesize=off</arg>
           </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <forkCount>${test.forks}</forkCount>
           <!-- The same on every machine; it begins with the longest class, that of the manual. -->
@@ -554,7 +552,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -700,6 +698,13 @@
             <configuration>
               <fork>true</fork>
               <compilerArgs combine.children="append">
+                <!-- Halves the processor time of a javac that lives for seconds. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <!-- As in test.pages. -->
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
                 <arg>-Xlint:all,-path,-processing,-serial,-exports,-requires-automatic,-module</arg>
                 <arg>-Xdoclint:all/protected,-missing</arg>
                 <arg>-Werror</arg>

@@ -1,4 +1,4 @@
-// The same project for Gradle 8 or later.
+// The same project for Gradle 9.1 or later.
 plugins { java }
 
 repositories {
@@ -13,6 +13,6 @@ dependencies {
   testRuntimeOnly("org.junit.platform:junit-platform-launcher:6.1.3")
 }
 
-java { toolchain { languageVersion = JavaLanguageVersion.of(21) } }
+java { toolchain { languageVersion = JavaLanguageVersion.of(25) } }
 
 tasks.test { useJUnitPlatform() }

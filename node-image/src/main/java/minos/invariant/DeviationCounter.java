@@ -10,7 +10,7 @@ import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 import static org.objectweb.asm.Opcodes.RETURN;
-import static org.objectweb.asm.Opcodes.V21;
+import static org.objectweb.asm.Opcodes.V25;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
@@ -136,7 +136,7 @@ public final class DeviationCounter {
 
     private static byte[] classFile(Predicate<Method> matching) {
       ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-      writer.visit(V21, ACC_PUBLIC | ACC_FINAL, CLASS_NAME, null, OBJECT, new String[] {RULES});
+      writer.visit(V25, ACC_PUBLIC | ACC_FINAL, CLASS_NAME, null, OBJECT, new String[] {RULES});
       writer.visitField(ACC_FINAL, MATCHING_FIELD, RULES_DESCRIPTOR, null, null);
       writer.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_DESCRIPTOR, null, null);
       writeConstructor(writer);

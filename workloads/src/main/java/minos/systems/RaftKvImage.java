@@ -27,7 +27,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
    * The public image that supplies a Java runtime. It exists for x64 and arm64. Not pulled if the
    * engine has it already.
    */
-  private static final String JDK_IMAGE = "eclipse-temurin:21-jdk";
+  private static final String JDK_IMAGE = "eclipse-temurin:25-jdk";
 
   private static final MinosLog LOG = MinosLog.of(RaftKvImage.class);
 

@@ -78,7 +78,7 @@ record RaftKvWorlds(Setup setup, Time time) {
   private static final String INSTALL_SCRIPT =
       """
       if runtime/opt/java/bin/java -version; then mkdir -p .minos/bin && ln -s "$PWD/runtime/opt/java/bin/java" .minos/bin
-      else java -version || { echo "the machine needs Java 21 or later"; exit 1; }; fi
+      else java -version || { echo "the machine needs Java 25 or later"; exit 1; }; fi
       """;
 
   /** The faults that servers on machines or in pods inject themselves. */

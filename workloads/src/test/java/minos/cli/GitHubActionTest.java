@@ -68,10 +68,10 @@ class GitHubActionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "X64, X64, /jdk-21",
-    "ARM64, X64, /jdk-21",
-    "ARM64, arm64, /jdk-21",
-    "ARM64, ARM64, /jdk-21",
+    "X64, X64, /jdk-25",
+    "ARM64, X64, /jdk-25",
+    "ARM64, arm64, /jdk-25",
+    "ARM64, ARM64, /jdk-25",
     "ARM64, X64, ''"
   })
   void builds_with_the_JDK_of_the_architecture(
@@ -82,10 +82,9 @@ class GitHubActionTest {
     variables.put("RUNNER_ARCH", architecture);
     variables.put("JAVA_HOME", "/jdk-17");
     for (String inherited : List.of("X64", "ARM64", "arm64")) {
-      variables.put("JAVA_HOME_21_" + inherited, "");
       variables.put("JAVA_HOME_25_" + inherited, "");
     }
-    variables.put("JAVA_HOME_21_" + suffix, jdk);
+    variables.put("JAVA_HOME_25_" + suffix, jdk);
     variables.put("MINOS_URL", "");
     variables.put("GITHUB_ENV", environment.toString());
     variables.put("GITHUB_PATH", folder.resolve("path").toString());
@@ -94,7 +93,7 @@ class GitHubActionTest {
         CiMachine.in(folder).run(CiFilesTest.run(action.at("/runs/steps/1")), variables);
 
     assertEquals(0, result.code(), result::output);
-    assertEquals(jdk.isEmpty() ? "" : "MINOS_JAVA_HOME=/jdk-21\n", Files.readString(environment));
+    assertEquals(jdk.isEmpty() ? "" : "MINOS_JAVA_HOME=/jdk-25\n", Files.readString(environment));
   }
 
   @Test

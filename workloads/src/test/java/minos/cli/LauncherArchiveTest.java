@@ -25,7 +25,7 @@ class LauncherArchiveTest extends LauncherFixture {
   void starts_with_the_loaded_classes_of_this_build_only() throws Exception {
     Path program = unpack();
     String minos = program.resolve("bin/minos").toString();
-    Path classes = program.resolve("minos-21.0.1.jsa");
+    Path classes = program.resolve("minos-25.0.1.jsa");
     Files.write(classes, new byte[] {(byte) 0xa8, (byte) 0xab, 0x0b, (byte) 0xf0});
 
     said(start("", minos));
@@ -43,7 +43,7 @@ class LauncherArchiveTest extends LauncherFixture {
   void keeps_the_loaded_classes_with_the_tools_of_macOS_and_BusyBox() throws Exception {
     Path program = unpack();
     String minos = program.resolve("bin/minos").toString();
-    Path classes = Files.writeString(program.resolve("minos-21.0.1.jsa"), "classes");
+    Path classes = Files.writeString(program.resolve("minos-25.0.1.jsa"), "classes");
     script("bin/od", "echo '          f00baba8      '");
     script("bin/find", "exit 1");
 
@@ -107,7 +107,6 @@ class LauncherArchiveTest extends LauncherFixture {
 
   /** Its training lasts until {@link #finishTraining}. */
   private Path unpackWithJdkThatMakes(String option) throws IOException {
-    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
     script(
         "jdk/bin/java",
         "for word; do case $word in -XX:" + option + "=*)",

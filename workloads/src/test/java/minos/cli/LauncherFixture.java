@@ -25,7 +25,7 @@ abstract class LauncherFixture {
     write("workloads/pom.xml", "");
     write("workloads/src/main/Main.java", "");
     Files.copy(Path.of("build"), home.resolve("workloads/build"));
-    write("jdk/release", "JAVA_VERSION=\"21.0.1\"\n");
+    write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
     script("jdk/bin/java", "echo \"java $*\"");
     script("bin/mvn", "echo $* >> built", "sleep 0.2", "mkdir -p workloads/target", "touch " + JAR);
   }

@@ -79,12 +79,12 @@ class LauncherTest extends LauncherFixture {
 
   @Test
   void says_in_a_line_what_is_no_jdk() throws Exception {
-    write("jdk/release", "JAVA_VERSION=\"17.0.15\"\n");
+    write("jdk/release", "JAVA_VERSION=\"24.0.2\"\n");
 
     Process old = start();
 
     assertEquals(
-        "minos: MINOS_JAVA_HOME=" + home.resolve("jdk") + " is no JDK 21 or later\n", said(old));
+        "minos: MINOS_JAVA_HOME=" + home.resolve("jdk") + " is no JDK 25 or later\n", said(old));
     assertEquals(255, old.waitFor());
     assertFalse(Files.exists(home.resolve("built")));
   }
@@ -226,7 +226,7 @@ class LauncherTest extends LauncherFixture {
     isCi = false;
     Path program = unpack();
     write("opt/minos/lib/library.jar", "");
-    Files.write(program.resolve("minos-21.0.1.jsa"), HexFormat.of().parseHex("a8ab0bf0"));
+    Files.write(program.resolve("minos-25.0.1.jsa"), HexFormat.of().parseHex("a8ab0bf0"));
     script("jdk/bin/java", "exit " + ofJava);
 
     assertEquals(ofLauncher, start("", program.resolve("bin/minos").toString(), command).waitFor());

@@ -14,9 +14,8 @@ import java.util.List;
 /** The packaged application, which starts as fast as the launcher makes it. */
 public final class PackagedMinos {
   public static final Path JAR = Path.of("target", "minos.jar").toAbsolutePath();
-  private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
   private static final Path CLASSES =
-      JAR.resolveSibling(HAS_AOT_CACHE ? "minos-tests.aot" : "minos-tests.jsa");
+      JAR.resolveSibling("minos-tests.aot");
 
   private PackagedMinos() {}
 
@@ -25,7 +24,7 @@ public final class PackagedMinos {
     assertTrue(Files.exists(JAR), JAR + " is missing: mvn package makes it");
     archiveClasses();
     return words(
-        (HAS_AOT_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + CLASSES,
+        "-XX:AOTCache=" + CLASSES,
         "-Dminos.results=" + results,
         "-Dminos.suites=" + Path.of("suites").toAbsolutePath());
   }
@@ -40,7 +39,7 @@ public final class PackagedMinos {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages", // only Linux has it
             "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-AOTRecordTraining", // as in the launcher; since Java 25
+            "-XX:-AOTRecordTraining", // as in the launcher
             "-Xlog:disable",
             "--enable-native-access=ALL-UNNAMED"));
     words.addAll(List.of(options));
@@ -58,8 +57,7 @@ public final class PackagedMinos {
             StandardOpenOption.WRITE)) {
       FileLock unused = lock.lock();
       if (CLASSES.toFile().lastModified() < JAR.toFile().lastModified()) {
-        String output = HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
-        List<String> training = words(output + CLASSES, "-jar", JAR.toString());
+        List<String> training = words("-XX:AOTCacheOutput=" + CLASSES, "-jar", JAR.toString());
         // This runs in containers if there is an engine, whose client takes over a second to load.
         training.addAll(
             List.of("run", "--nodes=1", "--time=1s", "--faults=none", "--results=target/training"));

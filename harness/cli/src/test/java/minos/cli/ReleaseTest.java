@@ -37,7 +37,7 @@ class ReleaseTest {
     Files.copy(Path.of("../../.ci/release"), home.resolve(".ci/release"));
     String tools = Files.readString(Path.of("../../.ci/tools"));
     write(".ci/tools", tools.replace("/usr/lib/jvm", home.resolve("jvm").toString()));
-    writeJdk("default", "21.0.1");
+    writeJdk("default", "25.0.1");
     write("pom.xml", "<project>\n  <version>1.2.3</version>\n</project>\n");
     write("CHANGELOG.md", "# Changelog\n\n## 1.2.3 - 2026-12-31\n\n- new\n\n## 1.2.2\n");
     write("bin/mvn", "#!/bin/sh\nprintf '" + BUILT.replace("\n", "\\n") + "'\nexit 7\n");
@@ -92,16 +92,16 @@ class ReleaseTest {
   }
 
   @Test
-  void is_refused_before_the_build_without_a_JDK_21() throws Exception {
-    writeJdk("default", "17.0.15");
+  void is_refused_before_the_build_without_a_JDK_25() throws Exception {
+    writeJdk("default", "24.0.2");
     commit();
 
-    assertRefused(home.resolve("default") + " is no JDK 21 or later; set JAVA_HOME to one");
+    assertRefused(home.resolve("default") + " is no JDK 25 or later; set JAVA_HOME to one");
   }
 
   @Test
   void is_built_with_another_JDK_if_the_default_is_too_old() throws Exception {
-    writeJdk("default", "17.0.15");
+    writeJdk("default", "24.0.2");
     writeJdk("jvm/new", "25");
     write("bin/mvn", "#!/bin/sh\necho $JAVA_HOME\nexit 7\n");
     commit();

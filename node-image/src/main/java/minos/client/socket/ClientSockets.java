@@ -11,7 +11,7 @@ import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.TrafficCounters;
 
-/** Opens client connections and creates their I/O threads. */
+/** Opens client connections. */
 final class ClientSockets {
   /**
    * How often an idle client pings, since servers close a connection that is silent for half a
@@ -25,9 +25,6 @@ final class ClientSockets {
   private static final int READ_TIMEOUT_MILLIS = 12_000;
 
   private static final int BUFFER_BYTES = 64 << 10;
-
-  /** The first JDK in which monitors do not pin virtual threads. */
-  private static final int FIRST_JDK_WITHOUT_PINNING = 24;
 
   private ClientSockets() {}
 
@@ -56,11 +53,5 @@ final class ClientSockets {
     // The sender is empty, since only servers identify themselves.
     stream.write(new Frame.Hello(Optional.empty(), /* to= */ expectedServer, credentials.token()));
     return stream;
-  }
-
-  static Thread.Builder threadBuilder(String name) {
-    return Runtime.version().feature() < FIRST_JDK_WITHOUT_PINNING
-        ? Thread.ofPlatform().daemon().name(name)
-        : Thread.ofVirtual().name(name);
   }
 }

@@ -236,7 +236,7 @@ public final class SocketClient implements AutoCloseable {
     ServerConnection(NodeId server, InetSocketAddress address) {
       this.server = server;
       this.address = address;
-      this.writerThread = ClientSockets.threadBuilder("to-" + server).unstarted(this::run);
+      this.writerThread = Thread.ofVirtual().name("to-" + server).unstarted(this::run);
     }
 
     void start() {
@@ -259,7 +259,7 @@ public final class SocketClient implements AutoCloseable {
         FrameStream stream =
             ClientSockets.connect(socket, address, Optional.of(server), credentials);
         connected = true;
-        Thread reader = ClientSockets.threadBuilder("from-" + server).start(() -> readLoop(stream));
+        Thread reader = Thread.ofVirtual().name("from-" + server).start(() -> readLoop(stream));
         try {
           writeLoop(stream);
         } finally {

@@ -36,7 +36,7 @@ public final class Subscription implements AutoCloseable {
   private Subscription(FrameStream stream, long firstIndex) {
     this.stream = stream;
     this.nextIndex = firstIndex;
-    this.pingThread = ClientSockets.threadBuilder("subscription-pings").start(() -> ping(stream));
+    this.pingThread = Thread.ofVirtual().name("subscription-pings").start(() -> ping(stream));
   }
 
   /**

@@ -171,7 +171,7 @@ public record StoreCache(Path root, String searchPath) {
       return;
     }
     // Code that compiles against Minos needs the Java release that Minos is built for.
-    String javaRelease = minosClassPath.isPresent() ? "21" : "17";
+    String javaRelease = minosClassPath.isPresent() ? "25" : "17";
     String classPath = "lib:lib/*" + minosClassPath.map(it -> ":" + it).orElse("");
     // Set -sourcepath, or javac would recompile sources that it finds in the jars.
     List<String> arguments =

@@ -9,7 +9,7 @@ public interface ImageJavaRuntime {
   /** The Java modules that a server needs, plus the module of {@code jcmd} for debugging. */
   String MODULES =
       "java.base,java.logging,java.management,jdk.management,jdk.unsupported,java.naming,"
-          + "jdk.crypto.ec,jdk.httpserver,jdk.jcmd";
+          + "jdk.httpserver,jdk.jcmd";
 
   /** The folder of the runtime in the image, relative to its root. */
   String INSTALL_PATH = "opt/java";

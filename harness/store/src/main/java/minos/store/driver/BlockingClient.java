@@ -26,7 +26,7 @@ public final class BlockingClient implements Client {
   private final StoreConnection.Opener opener;
   private final Time time;
 
-  /** Platform threads, since before JDK 24 many database drivers pin virtual threads. */
+  /** Platform threads, since a driver with native code would pin virtual threads. */
   private final ExecutorService threads;
 
   /** The index of the server for operations that name no node. */
