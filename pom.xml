@@ -66,7 +66,7 @@
     <h2.version>2.6.260</h2.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jna.version>5.19.1</jna.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jline.version>4.7.1</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -77,6 +77,7 @@
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <wire.version>7.2.2</wire.version>
     <!-- google-java-format, called by SourceStyleTest, reads javac's own syntax trees. -->
@@ -140,7 +141,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -257,6 +258,23 @@
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
         <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-yaml</artifactId>
+        <version>${jackson.version}</version>
+        <exclusions>
+          <!-- The version that Jackson names fails on an emoji at the end of its buffer. -->
+          <exclusion>
+            <groupId>org.snakeyaml</groupId>
+            <artifactId>snakeyaml-engine</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <!-- For configuration files, and the messages of Maelstrom and CS 3700. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
@@ -69,7 +69,7 @@
               <artifactSet>
                 <includes>
                   <include>minos:minos-disk</include>
-                  <include>com.fasterxml.jackson.core:jackson-core</include>
+                  <include>tools.jackson.core:jackson-core</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -81,7 +81,7 @@
                 </filter>
                 <filter>
                   <!-- Its licences stay. -->
-                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <artifact>tools.jackson.core:jackson-core</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/versions/**</exclude>

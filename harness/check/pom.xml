@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <!-- For files alone: histories in memory need no library. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
   </dependencies>

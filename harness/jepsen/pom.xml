@@ -22,7 +22,7 @@
       <exclusions>
         <!-- No file is read, and the suite's clients may need another version. -->
         <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
+          <groupId>tools.jackson.core</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

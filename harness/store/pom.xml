@@ -47,8 +47,12 @@
     </dependency>
     <dependency>
       <!-- For minos.yaml alone, which names the line of each mistake. -->
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <!-- A database for the tests of the client for SQL. -->

@@ -202,7 +202,7 @@ class ArchitectureTest {
         .resideOutsideOfPackage("minos.yaml")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("com.fasterxml.jackson.dataformat.yaml..")
+        .resideInAnyPackage("tools.jackson.dataformat.yaml..")
         .because("YAML is for people, and people want to be told the line")
         .check(code);
   }

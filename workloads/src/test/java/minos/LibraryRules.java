@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
+import tools.jackson.databind.ObjectMapper;
 
 /** Which package may use a library, or a part of the JDK that has side effects. */
 class LibraryRules {
@@ -148,5 +148,5 @@ class LibraryRules {
           .resideOutsideOfPackage("minos.check.knossos..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("com.fasterxml..", "minos.history.write..");
+          .resideInAnyPackage("com.fasterxml..", "tools.jackson..", "minos.history.write..");
 }

@@ -2,7 +2,6 @@ package minos.systems;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -23,6 +22,8 @@ import minos.docker.NodeControl;
 import minos.host.cluster.Servers;
 import minos.host.net.HostHttp;
 import minos.time.BlockingWork;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Talks to the admin endpoints of real reference store servers. If a node is partitioned from its
@@ -65,8 +66,8 @@ final class RaftKvAdmin implements AutoCloseable {
   private Optional<Claim> fetchClaim(String node) {
     try {
       JsonNode status = JSON.readTree(send(node, "GET", "/status", "", STATUS_TIMEOUT).body());
-      return status.path("role").asText().equalsIgnoreCase("leader")
-          ? Optional.of(new Claim(node, status.path("term").asLong()))
+      return status.path("role").asString("").equalsIgnoreCase("leader")
+          ? Optional.of(new Claim(node, status.path("term").asLong(0)))
           : Optional.empty();
     } catch (FaultNotInjected | IOException | InterruptedException | RuntimeException e) {
       return Optional.empty();
@@ -119,7 +120,7 @@ final class RaftKvAdmin implements AutoCloseable {
                   .formatted(node, command, answer.body().strip()));
         }
         return json;
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         throw new FaultNotInjected(
             "%s gave no valid answer to the fault command '%s': %s".formatted(node, command, e), e);
       } catch (InterruptedException e) {
@@ -133,16 +134,16 @@ final class RaftKvAdmin implements AutoCloseable {
     public Report obey(String command) throws FaultNotInjected {
       JsonNode json = post(command);
       return new Report(
-          json.path("disk").asText(),
-          json.path("armed").asText(),
-          json.path("slowMillis").asLong(),
-          json.path("full").asBoolean(),
-          json.path("slowed").asLong(),
-          json.path("failed").asLong());
+          json.path("disk").asString(""),
+          json.path("armed").asString(""),
+          json.path("slowMillis").asLong(0),
+          json.path("full").asBoolean(false),
+          json.path("slowed").asLong(0),
+          json.path("failed").asLong(0));
     }
 
     private static Clocks parseClocks(JsonNode json) {
-      return new Clocks(json.path("wallMillis").asLong(), json.path("monotonicNanos").asLong());
+      return new Clocks(json.path("wallMillis").asLong(0), json.path("monotonicNanos").asLong(0));
     }
 
     @Override

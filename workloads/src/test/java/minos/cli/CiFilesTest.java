@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** As far as can be told without the CI systems: their keys, what refers to what, and syntax. */
 @DisplayName("The files for CI systems in docs/ci")
@@ -51,12 +51,12 @@ class CiFilesTest {
     assertEquals(Set.of("name", "on", "env", "jobs"), keys(workflow));
     for (JsonNode job : workflow.path("jobs")) {
       assertTrue(GITHUB_JOB.containsAll(keys(job)), job::toString);
-      assertTrue(job.path("runs-on").isTextual() && job.path("steps").size() >= 3, job::toString);
-      assertTrue(!job.has("needs") || workflow.path("jobs").has(job.path("needs").asText()));
+      assertTrue(job.path("runs-on").isString() && job.path("steps").size() >= 3, job::toString);
+      assertTrue(!job.has("needs") || workflow.path("jobs").has(job.path("needs").asString()));
       for (JsonNode step : job.path("steps")) {
         assertTrue(GITHUB_STEP.containsAll(keys(step)), step::toString);
         assertTrue(step.has("run") != step.has("uses"), step::toString);
-        assertTrue(step.path("uses").asText("actions/x@v1").matches("actions/[a-z/-]+@v\\d+"));
+        assertTrue(step.path("uses").asString("actions/x@v1").matches("actions/[a-z/-]+@v\\d+"));
       }
     }
   }
@@ -65,8 +65,8 @@ class CiFilesTest {
   void let_gh_create_issues_in_a_private_repository() throws IOException {
     JsonNode workflow = new YAMLMapper().readTree(CI.resolve("github-actions.yml").toFile());
 
-    assertEquals("read", workflow.at("/jobs/answer/permissions/contents").asText());
-    assertEquals("write", workflow.at("/jobs/answer/permissions/issues").asText());
+    assertEquals("read", workflow.at("/jobs/answer/permissions/contents").asString());
+    assertEquals("write", workflow.at("/jobs/answer/permissions/issues").asString());
   }
 
   @Test
@@ -79,8 +79,8 @@ class CiFilesTest {
       JsonNode job = pipeline.path(name);
       assertTrue(GITLAB_JOB.containsAll(keys(job)), job::toString);
       assertEquals(1, job.path("script").size(), name);
-      assertTrue(job.at("/artifacts/reports/junit").asText().endsWith("/junit.xml"), name);
-      job.path("needs").forEach(other -> assertTrue(pipeline.has(other.asText()), name));
+      assertTrue(job.at("/artifacts/reports/junit").asString().endsWith("/junit.xml"), name);
+      job.path("needs").forEach(other -> assertTrue(pipeline.has(other.asString()), name));
     }
   }
 
@@ -89,7 +89,7 @@ class CiFilesTest {
     JsonNode night = new YAMLMapper().readTree(CI.resolve("gitlab-ci.yml").toFile()).path("night");
     Matcher budget = Pattern.compile("--budget (\\S+)").matcher(lines(night.path("script")));
 
-    assertEquals("3 hours", night.path("timeout").asText());
+    assertEquals("3 hours", night.path("timeout").asString());
     assertTrue(budget.find());
     assertTrue(Durations.parse(budget.group(1)).toMinutes() <= 150, "leave time for the report");
   }
@@ -194,14 +194,14 @@ class CiFilesTest {
   static String run(JsonNode step) {
     return step.has("run")
         ? "[ ! -f \"$GITHUB_PATH\" ] || export PATH=\"$(tail -n 1 $GITHUB_PATH):$PATH\"\n"
-            + step.path("run").asText().strip()
+            + step.path("run").asString().strip()
             + "\n"
         : "";
   }
 
   private static String lines(JsonNode script) {
     return StreamSupport.stream(script.spliterator(), false)
-        .map(line -> line.asText() + "\n")
+        .map(line -> line.asString() + "\n")
         .collect(Collectors.joining());
   }
 
@@ -219,7 +219,7 @@ class CiFilesTest {
 
   private static Set<String> keys(JsonNode object) {
     Set<String> keys = new HashSet<>();
-    object.fieldNames().forEachRemaining(keys::add);
+    object.propertyNames().forEach(keys::add);
     return keys;
   }
 }

@@ -3,8 +3,6 @@ package minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 @DisplayName("The action for GitHub")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -36,7 +36,7 @@ class GitHubActionTest {
     action
         .path("inputs")
         .properties()
-        .forEach(input -> inputs.put(input.getKey(), input.getValue().path("default").asText()));
+        .forEach(input -> inputs.put(input.getKey(), input.getValue().path("default").asString()));
     inputs.put("program", "minos.yaml");
     inputs.put("report", "build/minos-report");
     inputs.put("options", "--nodes 0 --budget 1m");
@@ -50,7 +50,7 @@ class GitHubActionTest {
       step.path("env")
           .properties()
           .forEach(entry ->
-              variables.put(entry.getKey(), filled(entry.getValue().asText(), inputs, folder)));
+              variables.put(entry.getKey(), filled(entry.getValue().asString(), inputs, folder)));
       script.append(step.has("if") ? "" : CiFilesTest.run(step));
     }
 
@@ -61,9 +61,9 @@ class GitHubActionTest {
     assertTrue(machine.has("build/minos-report/junit.xml"), result::output);
     assertEquals(
         "name=build-minos-report", Files.readAllLines(folder.resolve("outputs")).getFirst());
-    assertEquals("artifact", action.at("/runs/steps/0/id").asText());
+    assertEquals("artifact", action.at("/runs/steps/0/id").asString());
     assertEquals(
-        "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/4/with/name").asText());
+        "${{ steps.artifact.outputs.name }}", action.at("/runs/steps/4/with/name").asString());
   }
 
   @ParameterizedTest
@@ -102,10 +102,11 @@ class GitHubActionTest {
 
     assertTrue(steps.at("/4/continue-on-error").asBoolean());
     assertEquals(
-        "always() && steps.%s.outcome == 'failure'".formatted(steps.at("/4/id").asText()),
-        steps.at("/5/if").asText());
+        "always() && steps.%s.outcome == 'failure'".formatted(steps.at("/4/id").asString()),
+        steps.at("/5/if").asString());
     assertEquals(steps.at("/4/with/path"), steps.at("/5/with/path"));
-    assertTrue(steps.at("/5/with/name").asText().endsWith("${{ steps.artifact.outputs.suffix }}"));
+    assertTrue(
+        steps.at("/5/with/name").asString().endsWith("${{ steps.artifact.outputs.suffix }}"));
   }
 
   @ParameterizedTest
@@ -134,7 +135,7 @@ class GitHubActionTest {
     variables.put("GITHUB_RUN_NUMBER", "7");
     variables.put("MINOS_SUITE", suite);
     variables.put("MINOS_OPTIONS", options);
-    String script = "minos() { echo \"$@\"; }\n" + actionSteps().at("/3/run").asText();
+    String script = "minos() { echo \"$@\"; }\n" + actionSteps().at("/3/run").asString();
 
     CiMachine.Result result = machine.run(script, variables);
 
@@ -185,7 +186,7 @@ class GitHubActionTest {
     variables.put("GITHUB_JOB", job);
     variables.put("MINOS_MATRIX", matrix);
     variables.put("MINOS_OPTIONS", options);
-    CiMachine.Result result = machine.run(steps.at("/0/run").asText(), variables);
+    CiMachine.Result result = machine.run(steps.at("/0/run").asString(), variables);
     assertEquals(0, result.code(), result::output);
 
     Map<String, String> values =
@@ -195,8 +196,8 @@ class GitHubActionTest {
       values.put("steps.artifact.outputs." + output[0], output[1]);
     }
     return new CacheKeys(
-        filled(steps.at("/6/with/key").asText(), values, folder),
-        filled(steps.at("/2/with/restore-keys").asText(), values, folder).lines().toList());
+        filled(steps.at("/6/with/key").asString(), values, folder),
+        filled(steps.at("/2/with/restore-keys").asString(), values, folder).lines().toList());
   }
 
   private static JsonNode actionSteps() throws IOException {

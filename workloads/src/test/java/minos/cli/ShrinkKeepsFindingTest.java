@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("Shrinking a simulated run")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -61,7 +61,7 @@ class ShrinkKeepsFindingTest {
     return new ObjectMapper()
         .readTree(folder.resolve("latest/verdict.json").toFile())
         .findPath("findings")
-        .findValuesAsText("reason");
+        .findValuesAsString("reason");
   }
 
   private EmbeddedCommandLine.Result minos(String words) {

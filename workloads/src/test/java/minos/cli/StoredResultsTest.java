@@ -3,7 +3,6 @@ package minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** As docs/reference/results.md promises, whatever c94b0640 stored opens in every later build. */
 @DisplayName("Results that commit c94b0640 stored")
@@ -70,7 +70,7 @@ class StoredResultsTest {
     Map<String, String> verdicts = new TreeMap<>();
     for (String line : minos("results", "--json").text().lines().toList()) {
       JsonNode run = StoredJsonFormat.RUN.read("a line of results --json", line);
-      verdicts.put(run.path("path").asText(), run.path("verdict").asText());
+      verdicts.put(run.path("path").asString(), run.path("verdict").asString());
     }
 
     Map<String, String> expected = new TreeMap<>(Map.of(QUEUE, "valid", STALE_READ, "invalid"));

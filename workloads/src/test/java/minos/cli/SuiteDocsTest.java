@@ -3,8 +3,6 @@ package minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("What docs/ says of suites")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -124,7 +124,9 @@ class SuiteDocsTest {
 
   /** Each field is described, with its type or its values; what is required is there. */
   private static void covers(JsonNode schema, JsonNode object) {
-    schema.path("required").forEach(name -> assertTrue(object.has(name.asText()), name::asText));
+    schema
+        .path("required")
+        .forEach(name -> assertTrue(object.has(name.asString()), name::asString));
     object
         .properties()
         .forEach(field -> {
@@ -133,8 +135,8 @@ class SuiteDocsTest {
           boolean fits =
               described.has("enum")
                   || described.has("const")
-                  || switch (described.path("type").asText()) {
-                    case "string" -> value.isTextual();
+                  || switch (described.path("type").asString()) {
+                    case "string" -> value.isString();
                     case "integer" -> value.isIntegralNumber();
                     case "boolean" -> value.isBoolean();
                     case "array" -> value.isArray();

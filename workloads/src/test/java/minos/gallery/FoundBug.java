@@ -1,7 +1,5 @@
 package minos.gallery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.json.JsonTrees;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The last run that found a known bug.
@@ -39,7 +39,7 @@ record FoundBug(String contradiction) {
   }
 
   private static String lines(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
+    return array.valueStream().map(JsonNode::asString).collect(Collectors.joining("\n"));
   }
 
   static String text(Map<String, FoundBug> found) {
@@ -62,8 +62,8 @@ record FoundBug(String contradiction) {
         JsonNode run = JsonTrees.parse(Files.readString(file));
         Path folder = file.resolveSibling(".").normalize();
         if (run.has(KNOWN_BUG) && Files.exists(folder.resolve(EXPLANATION))) {
-          String system = run.path("test").path("system").asText();
-          found.put(id(system, run.path(KNOWN_BUG).path("violation").asText()), folder);
+          String system = run.path("test").path("system").asString();
+          found.put(id(system, run.path(KNOWN_BUG).path("violation").asString()), folder);
         }
       }
     }

@@ -1,8 +1,5 @@
 package minos.systems;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -12,6 +9,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A replica of the course CS3700 that is no Raft: a program of its own, to see how Minos treats
@@ -81,12 +81,12 @@ final class ToyReplica {
 
   private ObjectNode answer(JsonNode asked) {
     boolean serves = id.equals(first) || manner.equals("each");
-    ObjectNode answer = message(asked.path("src").asText(), serves ? "ok" : "redirect");
-    answer.put("MID", asked.path("MID").asText());
-    if (serves && asked.path("type").asText().equals("put")) {
-      values.put(asked.path("key").asText(), asked.path("value").asText());
+    ObjectNode answer = message(asked.path("src").asString(), serves ? "ok" : "redirect");
+    answer.put("MID", asked.path("MID").asString());
+    if (serves && asked.path("type").asString().equals("put")) {
+      values.put(asked.path("key").asString(), asked.path("value").asString());
     } else if (serves) {
-      answer.put("value", values.getOrDefault(asked.path("key").asText(), ""));
+      answer.put("value", values.getOrDefault(asked.path("key").asString(), ""));
     }
     return answer;
   }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("A trace of the reference")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -142,7 +142,7 @@ class TraceTest {
     assertTrue(
         lines.stream()
             .anyMatch(line ->
-                line.path("body").path("message").path("type").asText().equals("AppendRequest")
+                line.path("body").path("message").path("type").asString().equals("AppendRequest")
                     && line.path("body").path("message").path("term").asLong() > 0));
   }
 }

@@ -69,7 +69,7 @@ class AnyStoreRunTest {
       assertTrue(
           run.json("verdict.json")
               .at("/reasons/0")
-              .asText()
+              .asString()
               .contains("n1 had written nothing to /a/logs"),
           run.said());
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("docker") // needs the packaged jar
 @DisplayName("A run of plain processes")
@@ -79,7 +79,7 @@ class FindingsRunTest {
   void fails_a_store_that_does_not_sync_at_its_first_fault() throws Exception {
     try (MinosProcess run = run("no-sync", "--set=ballast=off")) {
       assertEnds(run, 1, "files that were not synced: log");
-      assertEquals("power-loss-all", run.json("faults.json").findValue("fault").asText());
+      assertEquals("power-loss-all", run.json("faults.json").findValue("fault").asString());
     }
   }
 
@@ -125,9 +125,9 @@ class FindingsRunTest {
       JsonNode faults = run.json("faults.json");
       assertEquals(
           Set.of("partition-one", "kill-one", "pause-one"),
-          Set.copyOf(faults.findValuesAsText("fault")));
+          Set.copyOf(faults.findValuesAsString("fault")));
       assertTrue(faults.toString().matches(".*dropped packets: [1-9].*"), faults::toString);
-      assertEquals(Set.of("true"), Set.copyOf(faults.findValuesAsText("proven")));
+      assertEquals(Set.of("true"), Set.copyOf(faults.findValuesAsString("proven")));
     }
   }
 
@@ -166,7 +166,7 @@ class FindingsRunTest {
       assertEnds(run, 1);
       assertEquals(
           Set.of("KeyError: 'N'", "AssertionError: index out of order", "CORRUPT page"),
-          Set.copyOf(run.json("verdict.json").path("findings").findValuesAsText("reason")));
+          Set.copyOf(run.json("verdict.json").path("findings").findValuesAsString("reason")));
     }
   }
 
@@ -176,7 +176,7 @@ class FindingsRunTest {
       assertEnds(run, 1, "failed assertion: always ok");
       assertTrue(
           run.json("verdict.json")
-              .findValuesAsText("what")
+              .findValuesAsString("what")
               .contains("the assertion 'sometimes ok'"));
     }
   }

@@ -3,7 +3,6 @@ package minos.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @NeedsEngine
 @DisplayName("A run in containers, interrupted")
@@ -34,7 +34,7 @@ class InterruptedRunTest {
 
       assertEquals(2, exit, run.said());
       JsonNode verdict = run.json("verdict.json");
-      assertEquals("unknown", verdict.path("verdict").asText());
+      assertEquals("unknown", verdict.path("verdict").asString());
       assertTrue(verdict.toString().contains("never started: the run was stopped"), run.said());
       JsonNode faults = run.json("faults.json").path("faults");
       assertEquals(1, faults.size());
@@ -55,7 +55,7 @@ class InterruptedRunTest {
       int exit = run.exit();
 
       assertEquals(2, exit, run.said());
-      assertEquals("unknown", run.json("verdict.json").path("verdict").asText());
+      assertEquals("unknown", run.json("verdict.json").path("verdict").asString());
       assertEquals(List.of(), InEngine.of(run.run()));
     }
   }

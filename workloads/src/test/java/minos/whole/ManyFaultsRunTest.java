@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @NeedsEngine
 @Tag("long")
@@ -58,7 +58,7 @@ class ManyFaultsRunTest {
       assertTrue(fault.path("healed").asBoolean(), fault.toString());
       assertFalse(fault.path("evidence").isEmpty(), fault.toString());
       assertFalse(fault.path("healEvidence").isEmpty(), fault.toString());
-      labels.add(fault.path("fault").asText());
+      labels.add(fault.path("fault").asString());
     }
     return labels;
   }

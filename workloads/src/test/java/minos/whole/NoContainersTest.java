@@ -46,7 +46,7 @@ class NoContainersTest {
       assertEquals(0, exit, run.said());
       assertTrue(
           run.said().contains("in sim (no containers: no Docker engine responds"), run.said());
-      assertEquals("sim", run.json("run.json").path("test").path("in").asText());
+      assertEquals("sim", run.json("run.json").path("test").path("in").asString());
     }
   }
 

@@ -14,8 +14,7 @@ import java.util.List;
 /** The packaged application, which starts as fast as the launcher makes it. */
 public final class PackagedMinos {
   public static final Path JAR = Path.of("target", "minos.jar").toAbsolutePath();
-  private static final Path CLASSES =
-      JAR.resolveSibling("minos-tests.aot");
+  private static final Path CLASSES = JAR.resolveSibling("minos-tests.aot");
 
   private PackagedMinos() {}
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("alone")
 @DisplayName("The default run of a described store")
@@ -88,8 +88,8 @@ class ProvingGroundTest {
       ObjectMapper json = new ObjectMapper();
       for (String line : Files.readAllLines(run.history())) {
         JsonNode op = json.readTree(line);
-        Long begin = begins.put(op.get("process").asText(), op.get("time").asLong());
-        if (begin != null && op.get("type").asText().equals("ok")) {
+        Long begin = begins.put(op.get("process").asString(), op.get("time").asLong());
+        if (begin != null && op.get("type").asString().equals("ok")) {
           nanos.accept(op.get("time").asLong() - begin);
         }
       }
@@ -106,7 +106,7 @@ class ProvingGroundTest {
           run.said().substring(run.said().indexOf("LINEARIZABLE")).lines().count() <= 24,
           run.said());
       assertTrue(run.json("verdict.json").path("tested").has("reached"), run.said());
-      List<String> events = run.json("faults.json").findValuesAsText("after");
+      List<String> events = run.json("faults.json").findValuesAsString("after");
       assertTrue(events.contains("write"), events::toString);
     }
   }
@@ -126,7 +126,7 @@ class ProvingGroundTest {
             """);
     try (MinosProcess run = runScript(script, "--time=6s")) {
       assertEquals(0, run.exit(), run.said());
-      assertEquals(List.of("leader"), run.json("faults.json").findValuesAsText("after"));
+      assertEquals(List.of("leader"), run.json("faults.json").findValuesAsString("after"));
     }
   }
 
@@ -168,7 +168,7 @@ class ProvingGroundTest {
             """);
     try (MinosProcess run = runScript(script, "--time=5s")) {
       assertEquals(0, run.exit(), run.said());
-      assertEquals(List.of("armed-call"), run.json("faults.json").findValuesAsText("after"));
+      assertEquals(List.of("armed-call"), run.json("faults.json").findValuesAsString("after"));
     }
   }
 }

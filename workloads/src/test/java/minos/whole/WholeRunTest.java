@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @NeedsEngine
 @Tag("alone")
@@ -67,7 +67,7 @@ class WholeRunTest {
               "run.json",
               "verdict.json"),
           run.files());
-      assertEquals("valid", run.json("verdict.json").path("verdict").asText());
+      assertEquals("valid", run.json("verdict.json").path("verdict").asString());
       assertEquals(0, check.exit(), check.said());
       assertTrue(check.said().contains("LINEARIZABLE"), check.said());
     }
@@ -83,7 +83,7 @@ class WholeRunTest {
     JsonNode faults = run.json("faults.json").path("faults");
     Set<String> seen = new HashSet<>();
     for (JsonNode fault : faults) {
-      seen.add(fault.path("fault").asText().replaceFirst("-.*", ""));
+      seen.add(fault.path("fault").asString().replaceFirst("-.*", ""));
       assertTrue(fault.path("proven").asBoolean(), fault.toString());
       assertTrue(fault.path("healed").asBoolean(), fault.toString());
       assertFalse(fault.path("evidence").isEmpty(), fault.toString());

@@ -73,8 +73,7 @@ class LinearizabilityCheckTest {
         new URLClassLoader(
             new URL[] {classes, folder.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
       assertThrows(
-          ClassNotFoundException.class,
-          () -> alone.loadClass("com.fasterxml.jackson.core.JsonParser"));
+          ClassNotFoundException.class, () -> alone.loadClass("tools.jackson.core.JsonParser"));
       alone
           .loadClass("Example")
           .getMethod("run", PrintWriter.class, Path.class)

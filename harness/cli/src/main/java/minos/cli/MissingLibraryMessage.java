@@ -13,8 +13,8 @@ public final class MissingLibraryMessage {
       Map.of(
           "org/testcontainers/", "containers need Testcontainers",
           "com/github/dockerjava/", "containers need Testcontainers",
-          "com/fasterxml/jackson/dataformat/yaml/", "YAML files need jackson-dataformat-yaml",
-          "org/yaml/snakeyaml/", "YAML files need jackson-dataformat-yaml");
+          "tools/jackson/dataformat/yaml/", "YAML files need jackson-dataformat-yaml",
+          "org/snakeyaml/", "YAML files need jackson-dataformat-yaml");
 
   private MissingLibraryMessage() {}
 

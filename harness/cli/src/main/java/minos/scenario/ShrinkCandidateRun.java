@@ -33,6 +33,7 @@ import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 import minos.shrink.WantedBug;
+import tools.jackson.core.JacksonException;
 
 /**
  * Executes a candidate (a reduced schedule of operations and faults) as a normal run, but keeps its
@@ -182,7 +183,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   static List<Mishap> messageFaults(RunFolder run, Test test) {
     try {
       return MessageDeliveryFaults.readFromLogs(run.nodesFolder(), test.nodeNames());
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       return List.of();
     }
   }

@@ -1,6 +1,5 @@
 package minos.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import minos.report.html.markup.MarkupWriter;
 import minos.report.terminal.RunTable;
 import minos.schema.StoredJsonFormat;
 import minos.text.UrlPath;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the settings and results of two runs, and marks differences. */
 final class ComparePage {
@@ -69,8 +69,8 @@ final class ComparePage {
   private static Map<String, String> verdictRows(Path run) throws IOException {
     JsonNode verdict = readJson(run, StoredJsonFormat.VERDICT);
     Map<String, String> rows = new TreeMap<>();
-    rows.put("verdict", verdict.path("verdict").asText("unfinished"));
-    rows.put("why", verdict.path("reasons").path(0).asText());
+    rows.put("verdict", verdict.path("verdict").asString("unfinished"));
+    rows.put("why", verdict.path("reasons").path(0).asString(""));
     return rows;
   }
 
@@ -79,7 +79,7 @@ final class ComparePage {
     JsonNode info = readJson(run, StoredJsonFormat.RUN);
     addFieldRows(/* prefix= */ "", info.path("test"), rows);
     addFieldRows("version of ", info.path("versions"), rows);
-    rows.put("command", info.path("repeat").asText());
+    rows.put("command", info.path("repeat").asString(""));
     return rows;
   }
 
@@ -101,8 +101,8 @@ final class ComparePage {
     for (JsonNode fault : figures.path("faults")) {
       JsonNode nanos = fault.path("recoveryNanos");
       slowestRecoveryByFault.merge(
-          fault.path("fault").asText(),
-          nanos.isNumber() ? nanos.asLong() : NEVER_RECOVERED,
+          fault.path("fault").asString(""),
+          nanos.isNumber() ? nanos.asLong(0) : NEVER_RECOVERED,
           Math::max);
     }
     slowestRecoveryByFault.forEach((fault, nanos) ->
@@ -114,24 +114,25 @@ final class ComparePage {
 
   private static void addRow(String name, JsonNode value, Map<String, String> rows) {
     if (name.equals("nanos")) {
-      rows.put("time", RunTable.formatNanos(value.asLong()));
+      rows.put("time", RunTable.formatNanos(value.asLong(0)));
     } else if (name.endsWith(NANOS_SUFFIX) && value.isNumber()) {
       rows.put(
           name.substring(0, name.length() - NANOS_SUFFIX.length()),
-          RunTable.formatNanos(value.asLong()));
+          RunTable.formatNanos(value.asLong(0)));
     } else if ((name.endsWith("availability") || name.endsWith("okShare")) && value.isNumber()) {
-      rows.put(name, RunTable.formatPercent(value.asDouble()));
+      rows.put(name, RunTable.formatPercent(value.asDouble(0)));
     } else if (name.equals("rate")) {
-      rows.put("ops/s", "%.1f".formatted(value.asDouble()));
+      rows.put("ops/s", "%.1f".formatted(value.asDouble(0)));
     } else {
-      rows.put(name, value.isDouble() ? "%.1f".formatted(value.asDouble()) : value.asText());
+      rows.put(name, value.isDouble() ? "%.1f".formatted(value.asDouble(0)) : value.asString(""));
     }
   }
 
   private static void addFieldRows(String prefix, JsonNode node, Map<String, String> rows) {
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       JsonNode value = field.getValue();
-      rows.put(prefix + field.getKey(), value.isValueNode() ? value.asText() : value.toString());
+      rows.put(
+          prefix + field.getKey(), value.isValueNode() ? value.asString("") : value.toString());
     }
   }
 

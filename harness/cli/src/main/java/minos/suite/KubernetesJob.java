@@ -1,10 +1,10 @@
 package minos.suite;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A Kubernetes Indexed Job that runs a suite: each pod runs one shard, and its exit code decides
@@ -91,7 +91,7 @@ public record KubernetesJob(
         podCommand.stream().map(argument -> argument.replace("$", "$$"));
     return Stream.concat(
             escapedArguments, Stream.of("--results", "/results/shard-$(JOB_COMPLETION_INDEX)"))
-        .map(argument -> new TextNode(argument).toString())
+        .map(argument -> new StringNode(argument).toString())
         .collect(Collectors.joining(", "));
   }
 }

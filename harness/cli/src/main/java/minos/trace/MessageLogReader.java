@@ -2,9 +2,6 @@ package minos.trace;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +19,9 @@ import java.util.regex.Pattern;
 import minos.cluster.Traced;
 import minos.history.History;
 import minos.history.Op;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the log of messages that Minos relayed between programs: one line per send, receive or
@@ -82,7 +82,7 @@ public final class MessageLogReader {
       try {
         reader.add(JSON.readTree(lines.next()), start);
         reader.flushPendingEvents();
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         throw new IllegalArgumentException("line %d is not JSON".formatted(lineNumber), e);
       }
     }
@@ -102,17 +102,17 @@ public final class MessageLogReader {
   }
 
   private void add(JsonNode line, Optional<Instant> start) {
-    long logNanos = line.path("time").asLong();
+    long logNanos = line.path("time").asLong(0);
     // A line with "wall" is not a message: it relates the log's clock to the wall clock.
     if (line.has("wall")) {
       start.ifPresent(time -> {
-        Instant wall = Instant.parse(line.path("wall").asText());
+        Instant wall = Instant.parse(line.path("wall").asString(""));
         runStartNanos = OptionalLong.of(logNanos + Duration.between(wall, time).toNanos());
       });
       return;
     }
-    String source = line.path("source").asText();
-    String target = line.path("target").asText();
+    String source = line.path("source").asString("");
+    String target = line.path("target").asString("");
     if (!nodeNames.contains(source) && !clientNames.containsKey(source)) {
       // An unknown name that sends before it has received anything belongs to a client.
       addClient(source, logNanos);
@@ -139,11 +139,11 @@ public final class MessageLogReader {
   }
 
   private static Traced event(JsonNode line, long nanos, String source, String target) {
-    long id = line.path("id").asLong();
-    return switch (line.path("event").asText()) {
+    long id = line.path("id").asLong(0);
+    return switch (line.path("event").asString("")) {
       case "sent" -> new Traced.Sent(nanos, id, source, target, body(line.path("message")));
       case "arrived" -> new Traced.Received(nanos, id);
-      default -> new Traced.Dropped(nanos, id, /* why= */ line.path("event").asText());
+      default -> new Traced.Dropped(nanos, id, /* why= */ line.path("event").asString(""));
     };
   }
 

@@ -2,7 +2,6 @@ package minos.trace;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -10,6 +9,7 @@ import minos.cluster.Traced;
 import minos.history.Op;
 import minos.history.write.JsonLines;
 import minos.json.JsonTrees;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. The {@code what}

@@ -1,11 +1,11 @@
 package minos.trace;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import minos.cluster.Traced;
 import minos.json.JsonTrees;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An event that a node reported, such as a won election.
@@ -33,9 +33,9 @@ public record TracedNodeEvent(
     return new TracedNodeEvent(
         noted.nanos(),
         noted.node(),
-        json.path("event").asText(),
-        json.path("term").asLong(),
-        json.path("index").asLong(),
+        json.path("event").asString(""),
+        json.path("term").asLong(0),
+        json.path("index").asLong(0),
         noted.line());
   }
 

@@ -3,7 +3,6 @@ package minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("The console")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -79,7 +79,7 @@ class ConsoleTest {
 
     assertEquals(
         "##[error] section_end:1",
-        new ObjectMapper().readTree(out.toString()).path("error").asText());
+        new ObjectMapper().readTree(out.toString()).path("error").asString());
   }
 
   @Test

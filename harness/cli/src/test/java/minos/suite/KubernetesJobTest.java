@@ -4,12 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -23,6 +17,14 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 @DisplayName("A suite as a Job of Kubernetes")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -47,8 +49,7 @@ class KubernetesJobTest {
   @ValueSource(
       strings = {"completionMode", "onExitCodes", "containerName", "mountPath", "claimName"})
   void would_not_pass_this_test_with_a_field_that_Kubernetes_does_not_know(String field) {
-    assertThrows(
-        JsonProcessingException.class, () -> read(NIGHT.yaml().replace(field, field + "s")));
+    assertThrows(JacksonException.class, () -> read(NIGHT.yaml().replace(field, field + "s")));
   }
 
   /** What the documentation of the Job's API demands beyond names and types. */
@@ -103,20 +104,24 @@ class KubernetesJobTest {
   }
 
   /** The model would take unknown fields and keep them; here they are refused. */
-  private static Job read(String yaml) throws JsonProcessingException {
-    ObjectMapper strict = new YAMLMapper();
-    strict.setAnnotationIntrospector(
-        new JacksonAnnotationIntrospector() {
-          @Override
-          public Boolean hasAnySetter(Annotated one) {
-            return false;
-          }
+  private static Job read(String yaml) {
+    ObjectMapper strict =
+        YAMLMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .annotationIntrospector(
+                new JacksonAnnotationIntrospector() {
+                  @Override
+                  public Boolean hasAnySetter(MapperConfig<?> config, Annotated one) {
+                    return false;
+                  }
 
-          @Override
-          public boolean hasIgnoreMarker(AnnotatedMember member) {
-            return member.getName().equals("additionalProperties") || super.hasIgnoreMarker(member);
-          }
-        });
+                  @Override
+                  public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
+                    return member.getName().equals("additionalProperties")
+                        || super.hasIgnoreMarker(config, member);
+                  }
+                })
+            .build();
     return strict.readValue(yaml, Job.class);
   }
 }

@@ -1,12 +1,12 @@
 package minos.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.json.JsonTrees;
+import tools.jackson.databind.JsonNode;
 
 /** Parses the term, role and commit index from a server log line. */
 public final class LogLineState {
@@ -69,7 +69,7 @@ public final class LogLineState {
         .forEach((name, path) -> {
           JsonNode value = root.at(path.startsWith("/") ? path : "/" + path);
           if (value.isValueNode() && !value.isNull()) {
-            state.put(name, value.asText());
+            state.put(name, value.asString(""));
           }
         });
   }

@@ -1,6 +1,5 @@
 package minos.execution;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import minos.outcome.stack.Signature;
 import minos.results.FileAccessException;
 import minos.results.logs.NodeLogs;
 import minos.untested.NotTested;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Evaluates the assertions that Antithesis SDKs log as JSON lines, across all nodes and restarts.
@@ -54,19 +54,20 @@ final class AntithesisAssertions {
   }
 
   private void add(NodeLogs.Line line, JsonNode assertion) {
-    String message = assertion.path("message").asText();
-    String type = assertion.path("assert_type").asText();
-    boolean mustHit = assertion.path("must_hit").asBoolean();
+    String message = assertion.path("message").asString("");
+    String type = assertion.path("assert_type").asString("");
+    boolean mustHit = assertion.path("must_hit").asBoolean(false);
     if (mustHit) {
       mustHitMessages.add(message);
     }
     // A line without a hit only declares that the assertion exists.
-    if (!assertion.path("hit").asBoolean()) {
+    if (!assertion.path("hit").asBoolean(false)) {
       return;
     }
     // 'reachable' and 'unreachable' both have the type "reachability". Only 'reachable' has
     // must_hit, so a hit without it means that unreachable code ran.
-    boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
+    boolean holds =
+        type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean(false);
     boolean mustAlwaysHold = !type.equals("sometimes");
     if (holds) {
       passedMessages.add(message);

@@ -1,6 +1,5 @@
 package minos.execution;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import minos.run.Coverage;
 import minos.run.Workload;
 import minos.sighting.SightingLog;
 import minos.untested.NotTested;
+import tools.jackson.databind.JsonNode;
 
 /** Gathers what a finished run knows about the way of its writes, and adds it to the outcome. */
 final class RunLineage {
@@ -70,10 +70,10 @@ final class RunLineage {
     for (Traced event : events) {
       if (event instanceof Traced.Noted(long nanos, String node, String line)) {
         JsonNode json = JsonTrees.parseTrusted(line);
-        String name = json.path("event").asText();
+        String name = json.path("event").asString("");
         boolean leads = Set.of("election-won", "leads").contains(name);
         // A node that has won an election is new, even if it breaks the rules of terms.
-        long term = name.equals("leads") ? json.path("term").asLong() : 0;
+        long term = name.equals("leads") ? json.path("term").asLong(0) : 0;
         reports.add(new Leaders.Report(new Leaders.Change(nanos, node, leads), term));
       }
     }

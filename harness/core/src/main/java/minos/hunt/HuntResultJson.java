@@ -1,12 +1,12 @@
 package minos.hunt;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the results of a hunt (many simulated runs) as JSON: for each flaw, or planted
@@ -78,8 +78,8 @@ public final class HuntResultJson {
     Map<String, PreviousResult> resultsByFlaw = new LinkedHashMap<>();
     for (JsonNode flaw : root.path("flaws")) {
       resultsByFlaw.put(
-          flaw.path("flaw").asText(),
-          new PreviousResult(flaw.path("caught").asLong(), flaw.path("trials").asLong()));
+          flaw.path("flaw").asString(""),
+          new PreviousResult(flaw.path("caught").asLong(0), flaw.path("trials").asLong(0)));
     }
     return resultsByFlaw;
   }

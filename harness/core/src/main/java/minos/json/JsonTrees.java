@@ -1,19 +1,23 @@
 package minos.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes JSON trees. */
 public final class JsonTrees {
-  /** The only mapper, since each mapper is slow to create and has to introspect classes again. */
-  public static final ObjectMapper JSON = new ObjectMapper();
+  /**
+   * The only mapper, since each mapper is slow to create and has to introspect classes again. The
+   * defaults of Jackson 2 keep the order of fields, and accept text after a store's answer.
+   */
+  public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private JsonTrees() {}
 
@@ -30,7 +34,7 @@ public final class JsonTrees {
     return node.isMissingNode() || node.isNull() ? null : JSON.convertValue(node, Object.class);
   }
 
-  public static JsonNode parse(String text) throws JsonProcessingException {
+  public static JsonNode parse(String text) {
     return JSON.readTree(text);
   }
 
@@ -41,13 +45,13 @@ public final class JsonTrees {
 
   /** The elements of an array as strings; empty if the array is missing. */
   public static List<String> strings(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
+    return array.valueStream().map(it -> it.asString("")).toList();
   }
 
   /** The fields of an object as strings, in their order; empty if the object is missing. */
   public static Map<String, String> stringFields(JsonNode object) {
     Map<String, String> values = new LinkedHashMap<>();
-    object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
+    object.properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asString("")));
     return values;
   }
 
@@ -57,22 +61,22 @@ public final class JsonTrees {
    * @throws IllegalArgumentException if the field is missing or not a string
    */
   public static String requiredString(JsonNode node, String field) {
-    if (!node.path(field).isTextual()) {
+    if (!node.path(field).isString()) {
       throw new IllegalArgumentException("missing text field '" + field + "'");
     }
-    return node.path(field).textValue();
+    return node.path(field).stringValue();
   }
 
   /** The integer in a field; null if the field is missing or null. */
   public static @Nullable Long longOrNull(JsonNode node, String field) {
-    return node.hasNonNull(field) ? node.path(field).asLong() : null;
+    return node.hasNonNull(field) ? node.path(field).asLong(0) : null;
   }
 
   /** Parses JSON; empty if invalid, such as a line truncated by a kill. */
   public static Optional<JsonNode> tryParse(String text) {
     try {
       return Optional.of(JSON.readTree(text));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

@@ -1,7 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,6 +21,8 @@ import minos.fault.Fault.Family;
 import minos.fault.inject.ActiveFaultJournal;
 import minos.json.JsonTrees;
 import minos.local.OwnerProcess;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes {@code in-force.jsonl}, the journal of active faults. After a {@code kill -9}, the next
@@ -154,13 +154,13 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         return Optional.empty();
       }
       if (line.has(RUN)) {
-        runName = line.path(RUN).asText();
-        owner = OwnerProcess.parse(line.path(OWNER).asText());
+        runName = line.path(RUN).asString("");
+        owner = OwnerProcess.parse(line.path(OWNER).asString(""));
       }
       // A missing key reads as "", which matches no fault and no family.
-      Fault.fromRecordedLabel(line.path(INJECTING).asText())
+      Fault.fromRecordedLabel(line.path(INJECTING).asString(""))
           .ifPresent(fault -> unhealed.put(fault.label(), fault.family()));
-      unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));
+      unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asString("")));
     }
     return owner.filter(OwnerProcess::hasExited).isPresent()
         ? Optional.of(new UnfinishedRun(file, runName, Map.copyOf(unhealed)))

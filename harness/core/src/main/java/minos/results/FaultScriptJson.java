@@ -1,8 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +15,9 @@ import minos.fault.FaultTrigger;
 import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.text.ClosestMatch;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the fault scripts in {@code faults.json} and {@code run.json}; ignores unknown
@@ -89,7 +89,7 @@ final class FaultScriptJson {
     for (JsonNode node : array) {
       number++;
       try {
-        node.fieldNames().forEachRemaining(key -> requireNoMisspelling(key, node));
+        node.propertyNames().forEach(key -> requireNoMisspelling(key, node));
         if (!hitNoNode(node)) {
           FaultScript.Entry entry = readEntry(node);
           if (entry.fault() instanceof Fault.Resolved resolved) {
@@ -141,7 +141,7 @@ final class FaultScriptJson {
     if (key.equals(END_KEY) && !value.isNumber() && !value.isNull()) {
       return Optional.of(END_KEY + " (not a number)");
     }
-    if (key.equals(LEADER_KEY) && !value.isTextual() && !value.isNull()) {
+    if (key.equals(LEADER_KEY) && !value.isString() && !value.isNull()) {
       return Optional.of(LEADER_KEY + " (not the name of a node)");
     }
     if (key.equals(TRIGGER_KEY) || key.equals(WAIT_KEY)) {
@@ -172,7 +172,7 @@ final class FaultScriptJson {
   }
 
   private static FaultScript.Entry readEntry(JsonNode node) {
-    String label = node.path(FAULT_KEY).asText();
+    String label = node.path(FAULT_KEY).asString("");
     Fault unresolved =
         Fault.fromRecordedLabel(label)
             .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + label + "'"));
@@ -182,12 +182,12 @@ final class FaultScriptJson {
         readNanos(node.path(START_KEY), START_KEY),
         end.isNumber() ? OptionalLong.of(readNanos(end, END_KEY)) : OptionalLong.empty(),
         readTrigger(node),
-        Optional.ofNullable(node.path(LEADER_KEY).textValue()),
+        Optional.ofNullable(node.path(LEADER_KEY).stringValue(null)),
         readUntil(node));
   }
 
   private static Set<StoreEvent.Kind> readUntil(JsonNode fault) {
-    List<String> labels = fault.path(UNTIL_KEY).valueStream().map(JsonNode::asText).toList();
+    List<String> labels = fault.path(UNTIL_KEY).valueStream().map(it -> it.asString("")).toList();
     return FaultScript.Entry.AWAITABLE.stream()
         .filter(event -> labels.contains(event.label()))
         .collect(Collectors.toUnmodifiableSet());
@@ -203,7 +203,7 @@ final class FaultScriptJson {
   }
 
   private static long readNanos(JsonNode node, String field) {
-    if (!node.canConvertToExactIntegral()) {
+    if (!node.canConvertToExactIntegral() || !node.canConvertToLong()) {
       throw new IllegalArgumentException(field + " must be a whole number, not '" + node + "'");
     }
     return node.longValue();
@@ -228,8 +228,8 @@ final class FaultScriptJson {
    */
   static Optional<FaultTrigger> readTrigger(JsonNode fault) {
     return Stream.of(StoreEvent.Kind.values())
-        .filter(event -> event.label().equals(fault.path(TRIGGER_KEY).asText()))
+        .filter(event -> event.label().equals(fault.path(TRIGGER_KEY).asString("")))
         .findFirst()
-        .map(event -> new FaultTrigger(event, Math.max(0, fault.path(WAIT_KEY).asLong())));
+        .map(event -> new FaultTrigger(event, Math.max(0, fault.path(WAIT_KEY).asLong(0))));
   }
 }

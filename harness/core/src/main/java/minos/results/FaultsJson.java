@@ -1,7 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -19,6 +17,8 @@ import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.schema.StoredJsonFormat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes {@code faults.json}: when each fault was requested, applied and healed, and the
@@ -116,7 +116,7 @@ public final class FaultsJson {
 
   /** Empty for a fault that this version does not know. */
   private static Optional<FaultRecord> readRecord(JsonNode node) {
-    return Fault.fromRecordedLabel(node.path("fault").asText())
+    return Fault.fromRecordedLabel(node.path("fault").asString(""))
         .map(fault -> readRecord(node, fault));
   }
 
@@ -124,7 +124,7 @@ public final class FaultsJson {
     return new FaultRecord(
         fault,
         readValue(fault, node.path("value")),
-        node.path("askedNanos").asLong(),
+        node.path("askedNanos").asLong(0),
         new FaultRecord.Proof(
             JsonTrees.longOrNull(node, "appliedNanos"),
             JsonTrees.strings(node.path("evidence")),
@@ -134,13 +134,13 @@ public final class FaultsJson {
             JsonTrees.strings(node.path("healEvidence"))),
         JsonTrees.strings(node.path("errors")),
         new FaultRecord.StoreAvailability(
-            node.path("operations").asLong(),
-            node.path("ok").asLong(),
-            node.path("leavesMajority").asBoolean()),
+            node.path("operations").asLong(0),
+            node.path("ok").asLong(0),
+            node.path("leavesMajority").asBoolean(false)),
         new FaultExposure(
             /* missedLeader= */ false,
-            Optional.ofNullable(node.path("missed").textValue()),
-            Optional.ofNullable(node.path("unobserved").textValue())));
+            Optional.ofNullable(node.path("missed").stringValue(null)),
+            Optional.ofNullable(node.path("unobserved").stringValue(null))));
   }
 
   private static @Nullable FaultValue readValue(Fault fault, JsonNode node) {

@@ -1,8 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +18,9 @@ import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.stack.Signature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the findings to {@code verdict.json}, and reads an outcome from any version of that file.
@@ -163,17 +163,17 @@ final class OutcomeJson {
     List<Finding> findings =
         root.path(FINDINGS)
             .valueStream()
-            .filter(node -> node.path("check").asText().equals(generic.check().label()))
+            .filter(node -> node.path("check").asString("").equals(generic.check().label()))
             .map(node ->
                 generic.with(
                     new Signature(
-                        node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
+                        node.path("reason").asString(""), JsonTrees.strings(node.path("frames"))),
                     new Finding.Evidence(
-                        Optional.ofNullable(node.path("node").textValue()),
+                        Optional.ofNullable(node.path("node").stringValue(null)),
                         node.has("nanos")
-                            ? OptionalLong.of(node.path("nanos").asLong())
+                            ? OptionalLong.of(node.path("nanos").asLong(0))
                             : OptionalLong.empty(),
-                        node.path("report").asText(),
+                        node.path("report").asString(""),
                         /* counterexample= */ Optional.empty(),
                         readCause(node))))
             .toList();
@@ -181,7 +181,7 @@ final class OutcomeJson {
   }
 
   private static Optional<Cause> readCause(JsonNode finding) {
-    String label = finding.at("/cause/class").asText(finding.path(SAME_CAUSE).asText());
+    String label = finding.at("/cause/class").asString(finding.path(SAME_CAUSE).asString(""));
     return Stream.of(Cause.Kind.values())
         .filter(kind -> Cause.label(kind).equals(label))
         .findFirst()

@@ -1,6 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +31,7 @@ import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import minos.secret.Masker;
 import minos.text.TextFiles;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The folder of one run: {@code results/<test>/<time in UTC>/}. The history and logs grow during

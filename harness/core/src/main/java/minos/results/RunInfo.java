@@ -3,8 +3,6 @@ package minos.results;
 import static minos.json.JsonTrees.requiredString;
 import static minos.json.JsonTrees.stringFields;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -15,6 +13,8 @@ import minos.cluster.KnownBug;
 import minos.json.JsonTrees;
 import minos.run.Test;
 import minos.schema.StoredJsonFormat;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The content of {@code run.json}: everything that is needed to repeat a run and to check it again.

@@ -2,8 +2,6 @@ package minos.results;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,8 @@ import minos.run.Test;
 import minos.run.WorkloadSettings;
 import minos.run.series.ConfidenceInterval;
 import minos.schema.StoredJsonFormat;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The content of {@code scenario.json}: a shrunk test to keep as a regression test, and how often
@@ -163,8 +163,8 @@ public record Scenario(
    * @throws IllegalArgumentException if the scenario is invalid
    */
   public static Optional<Scenario> read(JsonNode root) {
-    int failedRuns = root.path("failed").asInt();
-    int runs = root.path("runs").asInt();
+    int failedRuns = root.path("failed").asInt(0);
+    int runs = root.path("runs").asInt(0);
     if (failedRuns < 0 || failedRuns > runs) {
       throw new IllegalArgumentException("'failed' must be from 0 to 'runs'");
     }
@@ -182,9 +182,9 @@ public record Scenario(
             withDefaultPowerLossRule(test, PowerLossRule.POSIX),
             failedRuns,
             runs,
-            Optional.ofNullable(root.path("finding").textValue()),
+            Optional.ofNullable(root.path("finding").stringValue(null)),
             new Measured(
-                root.path("rounds").asInt(),
+                root.path("rounds").asInt(0),
                 JsonTrees.strings(root.path("causes")),
                 JsonTrees.strings(root.path("beside")))));
   }

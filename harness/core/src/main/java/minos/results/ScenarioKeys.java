@@ -1,7 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +9,8 @@ import minos.json.JsonTrees;
 import minos.run.Test;
 import minos.schema.StoredJsonFormat;
 import minos.text.ClosestMatch;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Refuses the keys of a scenario that would have no effect. With "scrpt" for "script", a scenario
@@ -50,8 +50,8 @@ final class ScenarioKeys {
   static void requireAllUsed(JsonNode root, Test test) {
     ObjectNode used = JsonTrees.newObject();
     TestJson.write(test, used);
-    root.fieldNames()
-        .forEachRemaining(key -> {
+    root.propertyNames()
+        .forEach(key -> {
           if (used.has(key) || COLLECTION_KEYS.contains(key) || OPTIONAL_KEYS.contains(key)) {
             throw new IllegalArgumentException(
                 "'%s' has no effect here; move it into 'test'".formatted(key));
@@ -74,7 +74,7 @@ final class ScenarioKeys {
     for (Map.Entry<String, JsonNode> field : given.properties()) {
       String key = field.getKey();
       JsonNode value = field.getValue();
-      boolean isBlank = value.isNull() || (value.isEmpty() && value.asText().isEmpty());
+      boolean isBlank = value.isNull() || (value.isEmpty() && value.asString("").isEmpty());
       List<String> missingKeys =
           used.propertyStream().map(Map.Entry::getKey).filter(it -> !given.has(it)).toList();
       Optional<String> meant =

@@ -16,8 +16,6 @@ import static minos.run.RunOptions.PROGRAM;
 import static minos.run.RunOptions.SET;
 import static minos.run.RunOptions.VAR;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +49,8 @@ import minos.run.RunOption;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.secret.Masker;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes a test in {@code run.json}. Each option is stored in a field named after it,
@@ -161,7 +161,7 @@ final class TestJson {
     String unnamedRole = "";
     RunDescription options =
         RunDescription.EMPTY
-            .with(NODES, Map.of(unnamedRole, fields.path("nodes").asInt()))
+            .with(NODES, Map.of(unnamedRole, fields.path("nodes").asInt(0)))
             .with(FLAW, strings(fields.path("flaws")))
             .with(HOSTS, strings(fields.path("hosts")))
             .with(SET, stringFields(fields.path(SETTINGS)))
@@ -174,14 +174,15 @@ final class TestJson {
                 CHECK_MEMORY,
                 new MemorySize(fields.path(CHECK_BYTES).asLong(Limits.DEFAULT.memoryBytes())));
     for (RunOption<?> option : RunOptions.all()) {
-      String text = fields.path(fieldName(option)).asText();
+      String text = fields.path(fieldName(option)).asString("");
       if (!SPECIAL_OPTIONS.contains(option) && !text.isEmpty()) {
         options = options.withParsed(option, text);
       }
     }
     Test test = Test.of(options);
     Deployment deployment = readDeployment(test.deployment(), fields);
-    ClientPlan clients = test.clients().withIsolation(isolation(fields.path(ISOLATION).asText()));
+    ClientPlan clients =
+        test.clients().withIsolation(isolation(fields.path(ISOLATION).asString("")));
     JsonNode ops = fields.path(OPS);
     return test.with(deployment)
         .with(ops.isObject() ? clients.withOps(readOpScript(ops)) : clients)
@@ -210,7 +211,7 @@ final class TestJson {
     PartSeeds all = PartSeeds.NONE;
     for (PartSeeds.Part part : PartSeeds.Part.values()) {
       if (seeds.has(part.label())) {
-        all = all.with(part, seeds.path(part.label()).asLong());
+        all = all.with(part, seeds.path(part.label()).asLong(0));
       }
     }
     return all;
@@ -237,8 +238,8 @@ final class TestJson {
         requiredString(fields, "name"),
         strings(fields.path("nodes")),
         NodeRole.Use.valueOf(requiredString(fields, "use").toUpperCase(Locale.ROOT)),
-        fields.path("clients").asBoolean(),
-        fields.path("leader").asBoolean());
+        fields.path("clients").asBoolean(false),
+        fields.path("leader").asBoolean(false));
   }
 
   private static void putFaultScript(FaultScript script, ObjectNode fields) {
@@ -255,7 +256,7 @@ final class TestJson {
             new FaultScript(
                 requiredString(fields, SCRIPT_SOURCE),
                 FaultScriptJson.readEntries(script, deployment.nodeNames()),
-                fields.path(SCRIPT_REPEATS).asBoolean()));
+                fields.path(SCRIPT_REPEATS).asBoolean(false)));
   }
 
   /** Writes operations in the format of the history. */

@@ -2,8 +2,6 @@ package minos.results;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,6 +22,8 @@ import minos.run.BackgroundResults;
 import minos.run.Coverage;
 import minos.schema.StoredJsonFormat;
 import minos.untested.NotTestedText;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes {@code verdict.json}: the verdict and all of its parts. */
 public final class VerdictJson {
@@ -166,7 +166,7 @@ public final class VerdictJson {
         .readJson(StoredJsonFormat.VERDICT, root -> root.at("/tested/ballast").findValues("nanos"))
         .stream()
         .flatMap(List::stream)
-        .map(JsonNode::asLong)
+        .map(it -> it.asLong(0))
         .toList();
   }
 
@@ -174,7 +174,7 @@ public final class VerdictJson {
   public static Set<Long> rejectedOpIndices(RunFolder folder) throws FileAccessException {
     return folder.readJson(StoredJsonFormat.VERDICT, root -> root.findValues("refused")).stream()
         .flatMap(List::stream)
-        .map(JsonNode::asLong)
+        .map(it -> it.asLong(0))
         .collect(Collectors.toSet());
   }
 
@@ -230,8 +230,8 @@ public final class VerdictJson {
 
   private static Verdict readVerdict(JsonNode node) {
     return new Verdict(
-        Validity.valueOf(node.path("verdict").asText().toUpperCase(Locale.ROOT)),
-        node.path("checker").asText(),
+        Validity.valueOf(node.path("verdict").asString("").toUpperCase(Locale.ROOT)),
+        node.path("checker").asString(""),
         JsonTrees.strings(node.path("reasons")),
         node.path("parts").valueStream().map(VerdictJson::readVerdict).toList());
   }

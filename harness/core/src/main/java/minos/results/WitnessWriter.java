@@ -1,6 +1,5 @@
 package minos.results;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import minos.history.Op;
 import minos.history.Operation;
 import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a linearization of a history as JSON lines: the operations on each object, in the order in

@@ -2,11 +2,11 @@ package minos.schema;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import minos.json.JsonRecords;
 import minos.json.JsonTrees;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The kinds of JSON files that Minos stores, with their schema versions.
@@ -90,7 +90,7 @@ public enum StoredJsonFormat {
         throw UnreadableJsonException.unknownVersion(source, storedVersion.toString(), version);
       }
       return root;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       String parserMessage = e.getOriginalMessage().lines().findFirst().orElse("");
       throw UnreadableJsonException.damaged(

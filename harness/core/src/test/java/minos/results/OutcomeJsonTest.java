@@ -2,7 +2,6 @@ package minos.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import minos.outcome.Cause;
 import minos.outcome.Finding;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 @DisplayName("The findings in verdict.json")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -30,6 +30,6 @@ class OutcomeJsonTest {
 
     assertEquals(
         List.of("skipped", ""),
-        root.path("findings").valueStream().map(it -> it.at("/cause/class").asText()).toList());
+        root.path("findings").valueStream().map(it -> it.at("/cause/class").asString()).toList());
   }
 }

@@ -1,6 +1,5 @@
 package minos.external;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import minos.history.Columns;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.write.JsonLines;
+import tools.jackson.databind.JsonNode;
 
 /** A checker that pipes the whole history to a user's program, and reads its verdict. */
 public record ProgramChecker(String name, UserProgram program) implements Checker {
@@ -65,13 +65,13 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
   private Verdict parseVerdict(Columns history, String line) {
     JsonNode answer = program.parseJson(line);
     JsonNode valid = answer.path("valid");
-    String reason = answer.path("reason").asText("The checker gave no reason.");
+    String reason = answer.path("reason").asString("The checker gave no reason.");
     if (valid.isBoolean()) {
       return valid.booleanValue()
           ? Verdict.valid(name)
           : invalid(history, reason, answer.path("ops"));
     }
-    if ("unknown".equals(valid.textValue())) {
+    if ("unknown".equals(valid.stringValue(null))) {
       return Verdict.unknown(name, reason);
     }
     throw program.badLineError(line, "whose \"valid\" must be true, false or \"unknown\"");

@@ -1,6 +1,5 @@
 package minos.external;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import minos.model.Call;
 import minos.model.ExternalModel;
 import minos.model.Model;
 import minos.run.Workload;
+import tools.jackson.databind.JsonNode;
 
 /** A workload whose operations come from a program. */
 public final class ProgramWorkload implements Workload {
@@ -206,7 +206,7 @@ public final class ProgramWorkload implements Workload {
           line.isPresent();
           line = running.readLine()) {
         JsonNode fields = program.parseJson(line.get());
-        if (!fields.path("f").isTextual()) {
+        if (!fields.path("f").isString()) {
           throw program.badLineError(line.get(), "which has no \"f\", the name of the operation");
         }
         if (batch.load.size() + batch.finalReads.size() > OPERATIONS_PER_BATCH_MAX) {
@@ -214,13 +214,14 @@ public final class ProgramWorkload implements Workload {
               "wrote far more than the requested \"count\" operations; it must exit after writing"
                   + " them");
         }
-        List<Invocation> target = fields.path("final").asBoolean() ? batch.finalReads : batch.load;
+        List<Invocation> target =
+            fields.path("final").asBoolean(false) ? batch.finalReads : batch.load;
         target.add(
             new Invocation(
-                fields.get("f").asText(),
+                fields.get("f").asString(""),
                 UserProgram.toValue(fields.path("key")),
                 UserProgram.toValue(fields.path("value")),
-                Map.of("object", fields.path("object").asText(workload))));
+                Map.of("object", fields.path("object").asString(workload))));
       }
       running.awaitSuccess();
       return batch;

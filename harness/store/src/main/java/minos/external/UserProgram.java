@@ -2,9 +2,6 @@ package minos.external;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import minos.history.JsonValueNormalizer;
 import minos.history.read.json.JsonOpParser;
@@ -12,6 +9,9 @@ import minos.json.JsonTrees;
 import minos.local.LocalProgram;
 import minos.local.ProcessGroups;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A user's program that reads and writes JSON lines.
@@ -45,7 +45,7 @@ public record UserProgram(String title, LocalProgram command) {
   JsonNode parseJson(String line) {
     try {
       return JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw badLineError(line, "which is not JSON; log to standard error");
     }
   }
@@ -71,7 +71,7 @@ public record UserProgram(String title, LocalProgram command) {
   @Nullable Object toValue(String line) {
     try {
       return JsonValueNormalizer.canonical(JsonOpParser.parseValue(line));
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return toValue(parseJson(line)); // Jackson is more lenient, and reports errors.
     }
   }

@@ -1,13 +1,7 @@
 package minos.yaml;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.IOContext;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
-import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.events.ScalarEvent;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLParser;
 
 /** Parses a YAML document into a tree of nodes with line numbers; does not support tags. */
 public final class YamlParser {
@@ -72,7 +75,8 @@ public final class YamlParser {
 
   private static YamlNode read(
       String file, String text, String emptyFileHint, boolean isThirdPartyFile) {
-    try (YAMLParser parser = FACTORY.createParser(text)) {
+    try (YAMLParser parser =
+        (YAMLParser) FACTORY.createParser(ObjectReadContext.empty(), new StringReader(text))) {
       YamlParser yaml = new YamlParser(file, parser, isThirdPartyFile);
       if (parser.nextToken() == null) {
         throw new MalformedYamlException(
@@ -83,15 +87,12 @@ public final class YamlParser {
         throw yaml.malformed("a second document begins here; keep one per file");
       }
       return root;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw syntaxError(file, text, e);
-    } catch (IOException e) {
-      throw new IllegalStateException("internal error: cannot read YAML from memory", e);
     }
   }
 
-  private static MalformedYamlException syntaxError(
-      String file, String text, JsonProcessingException e) {
+  private static MalformedYamlException syntaxError(String file, String text, JacksonException e) {
     Matcher positions = ERROR_POSITION.matcher(e.getOriginalMessage());
     int lineInMessage = 0;
     while (positions.find()) {
@@ -109,7 +110,7 @@ public final class YamlParser {
     return new MalformedYamlException(file, tokenLine, "invalid YAML: " + problem);
   }
 
-  private YamlNode parseNode() throws IOException {
+  private YamlNode parseNode() {
     Object anchor = parser.getObjectId();
     long sizeBefore = expandedSize;
     expandedSize += SEPARATOR_CHARACTERS;
@@ -120,7 +121,7 @@ public final class YamlParser {
     return node;
   }
 
-  private YamlNode parseContent() throws IOException {
+  private YamlNode parseContent() {
     int line = line();
     return switch (parser.currentToken()) {
       case START_OBJECT -> new YamlNode.Mapping(line, parseMapping());
@@ -128,18 +129,18 @@ public final class YamlParser {
       case VALUE_NULL -> new YamlNode.Scalar(line, "", /* isNull= */ true);
       case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
           parseScalar(line);
-      case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE ->
+      case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE ->
           throw malformed("expected a string, a list or a mapping; !!binary is not supported");
     };
   }
 
-  private YamlNode parseScalar(int line) throws IOException {
+  private YamlNode parseScalar(int line) {
     if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-      return resolveAlias(parser.getText());
+      return resolveAlias(parser.getString());
     }
-    expandedSize += parser.getText().length();
+    expandedSize += parser.getString().length();
     return new YamlNode.Scalar(
-        line, isThirdPartyFile ? parser.getText() : parser.getText().strip());
+        line, isThirdPartyFile ? parser.getString() : parser.getString().strip());
   }
 
   private YamlNode resolveAlias(String name) {
@@ -164,7 +165,7 @@ public final class YamlParser {
     return anchored.node();
   }
 
-  private Map<String, YamlNode.Entry> parseMapping() throws IOException {
+  private Map<String, YamlNode.Entry> parseMapping() {
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
@@ -180,7 +181,7 @@ public final class YamlParser {
     return entries;
   }
 
-  private List<YamlNode> parseElements() throws IOException {
+  private List<YamlNode> parseElements() {
     List<YamlNode> elements = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       elements.add(parseNode());
@@ -201,12 +202,23 @@ public final class YamlParser {
    * Jackson's own parser reports only those of lists and mappings.
    */
   private static final class ScalarAnchorFactory extends YAMLFactory {
+    /** In the default schema, {@code ~} would be a string. */
+    private static final LoadSettings SETTINGS =
+        LoadSettings.builder().setSchema(new CoreSchema()).build();
+
     @Override
-    protected YAMLParser _createParser(Reader reader, IOContext context) {
+    protected YAMLParser _createParser(ObjectReadContext read, IOContext io, Reader reader) {
       return new YAMLParser(
-          context, _parserFeatures, _yamlParserFeatures, _loaderOptions, _objectCodec, reader) {
+          read,
+          io,
+          _getBufferRecycler(),
+          _streamReadFeatures,
+          _formatReadFeatures,
+          SETTINGS,
+          reader,
+          /* ownsReader= */ true) {
         @Override
-        protected JsonToken _decodeScalar(ScalarEvent scalar) throws IOException {
+        protected JsonToken _decodeScalar(ScalarEvent scalar) {
           _currentAnchor = scalar.getAnchor();
           return super._decodeScalar(scalar);
         }

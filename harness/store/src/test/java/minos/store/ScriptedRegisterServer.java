@@ -1,7 +1,5 @@
 package minos.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Registers in the protocols of Redis and etcd, and in HTTP below {@code /framed} and, without a
@@ -97,9 +97,9 @@ final class ScriptedRegisterServer implements AutoCloseable {
   }
 
   private String etcd(JsonNode request) {
-    String key = request.path("key").asText();
+    String key = request.path("key").asString();
     if (request.has("value")) {
-      values.put(key, request.path("value").asText());
+      values.put(key, request.path("value").asString());
     }
     return values.containsKey(key) ? "{\"kvs\":[{\"value\":\"" + values.get(key) + "\"}]}" : "{}";
   }

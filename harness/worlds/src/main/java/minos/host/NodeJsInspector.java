@@ -1,6 +1,5 @@
 package minos.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +20,7 @@ import java.util.stream.Collectors;
 import minos.json.JsonTrees;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the stack of a Node.js server through its debugger, since a server that listens for SIGINT
@@ -104,9 +104,9 @@ final class NodeJsInspector implements WebSocket.Listener {
 
   private void onEvent(JsonNode event) {
     JsonNode details = event.path("params");
-    switch (event.path("method").asText()) {
+    switch (event.path("method").asString("")) {
       case "Debugger.scriptParsed" ->
-          scriptsById.put(details.path("scriptId").asText(), details.path("url").asText());
+          scriptsById.put(details.path("scriptId").asString(""), details.path("url").asString(""));
       case "Debugger.paused" ->
           stack.complete(
               details
@@ -120,13 +120,13 @@ final class NodeJsInspector implements WebSocket.Listener {
 
   /** Formats a frame as Node.js does; its debugger counts lines and columns from 0. */
   private String format(JsonNode frame) {
-    String function = frame.path("functionName").asText();
+    String function = frame.path("functionName").asString("");
     JsonNode location = frame.path("location");
     return "    at %s (%s:%d:%d)"
         .formatted(
             function.isEmpty() ? "<anonymous>" : function,
-            scriptsById.get(location.path("scriptId").asText()),
-            location.path("lineNumber").asInt() + 1,
-            location.path("columnNumber").asInt() + 1);
+            scriptsById.get(location.path("scriptId").asString("")),
+            location.path("lineNumber").asInt(0) + 1,
+            location.path("columnNumber").asInt(0) + 1);
   }
 }

@@ -1,7 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +12,8 @@ import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteServers;
 import minos.local.UniqueNumber;
 import minos.time.Polling;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds externally deployed pods, and adds an ephemeral tools container to each. That container has
@@ -66,7 +66,7 @@ final class AttachedPods implements PodSource {
       if (!pod.isUp()) {
         throw new FaultNotInjected(pod.pendingReason());
       }
-      if (pod.json().at("/spec/hostNetwork").asBoolean()) {
+      if (pod.json().at("/spec/hostNetwork").asBoolean(false)) {
         throw new FaultNotInjected(
             "pod " + pod.name() + " uses the network of its machine, which faults must not change");
       }
@@ -119,7 +119,7 @@ final class AttachedPods implements PodSource {
     }
     List<PodStatus> pods = unattachedPods().stream().limit(nodes.size()).toList();
     for (PodStatus pod : pods) {
-      ObjectNode patchedPod = pod.json().deepCopy();
+      ObjectNode patchedPod = pod.json().deepCopy().asObject();
       patchedPod.withObject("metadata").remove("resourceVersion");
       patchedPod
           .withObject("spec")

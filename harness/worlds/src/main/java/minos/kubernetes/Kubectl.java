@@ -1,8 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +8,9 @@ import minos.cluster.FaultNotInjected;
 import minos.json.JsonTrees;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs the user's kubectl in one namespace.
@@ -84,7 +84,7 @@ public record Kubectl(String context, String namespace) {
     try {
 
       return JsonTrees.parse(output).path("items").valueStream().toList();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new FaultNotInjected("kubectl get " + kind + " has printed no JSON", e);
     }
   }

@@ -1,6 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Pods that Minos creates itself, in a temporary namespace. Any failure of kubectl is thrown as
@@ -28,9 +28,9 @@ record OwnPods(
             .filter(it ->
                 it.at("/metadata/annotations")
                     .path("storageclass.kubernetes.io/is-default-class")
-                    .asText()
+                    .asString("")
                     .equals("true"))
-            .max(Comparator.comparing(it -> it.at("/metadata/creationTimestamp").asText()));
+            .max(Comparator.comparing(it -> it.at("/metadata/creationTimestamp").asString("")));
     OwnPods pods =
         new OwnPods(
             TemporaryNamespace.create(cluster),
@@ -84,10 +84,10 @@ record OwnPods(
   @Override
   public List<String> remarks() {
     return storageClass.stream()
-        .filter(it -> it.path("reclaimPolicy").asText().equals("Retain"))
+        .filter(it -> it.path("reclaimPolicy").asString("").equals("Retain"))
         .map(it ->
             "the storage class %s retains volumes, so one for each node stays after the run; delete those of 'kubectl get pv | grep %s/'"
-                .formatted(it.at("/metadata/name").asText(), kubectl().namespace()))
+                .formatted(it.at("/metadata/name").asString(""), kubectl().namespace()))
         .toList();
   }
 

@@ -1,7 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,6 +7,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.host.clock.ServerClocks;
 import minos.json.JsonTrees;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the Kubernetes manifests of pods and volume claims. Pure. */
 final class PodManifests {

@@ -1,12 +1,12 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
+import tools.jackson.databind.JsonNode;
 
 /** A pod, as Kubernetes describes it. */
 public record PodStatus(JsonNode json) {
@@ -22,20 +22,20 @@ public record PodStatus(JsonNode json) {
   }
 
   public String name() {
-    return json.at("/metadata/name").asText();
+    return json.at("/metadata/name").asString("");
   }
 
   String uid() {
-    return json.at("/metadata/uid").asText();
+    return json.at("/metadata/uid").asString("");
   }
 
   String address() {
-    return json.at("/status/podIP").asText();
+    return json.at("/status/podIP").asString("");
   }
 
   /** Whether the pod is running and not terminating. */
   public boolean isUp() {
-    return json.at("/status/phase").asText().equals("Running")
+    return json.at("/status/phase").asString("").equals("Running")
         && !address().isEmpty()
         && !json.path("metadata").has("deletionTimestamp");
   }
@@ -49,7 +49,8 @@ public record PodStatus(JsonNode json) {
         json.at("/metadata/ownerReferences")
             .valueStream()
             .anyMatch(it ->
-                it.path("controller").asBoolean() && !it.path("kind").asText().equals("Node"));
+                it.path("controller").asBoolean(false)
+                    && !it.path("kind").asString("").equals("Node"));
     if (!hasController) {
       return Optional.of(
           "pod " + name() + " has no controller that would create it again; use a StatefulSet");
@@ -66,7 +67,7 @@ public record PodStatus(JsonNode json) {
             .flatMap(container -> container.path("volumeMounts").valueStream())
             .anyMatch(it ->
                 persistentVolumeNames.contains(it.path("name"))
-                    && !it.path("readOnly").asBoolean());
+                    && !it.path("readOnly").asBoolean(false));
     return writesToPersistentVolume
         ? Optional.empty()
         : Optional.of(
@@ -82,7 +83,7 @@ public record PodStatus(JsonNode json) {
         .filter(this::isSelectedBy)
         .filter(service ->
             pods.stream().noneMatch(pod -> !pod.uid().equals(uid()) && pod.isSelectedBy(service)))
-        .map(service -> service.at("/spec/clusterIP").asText())
+        .map(service -> service.at("/spec/clusterIP").asString(""))
         .filter(address -> address.matches("[0-9.]+"))
         .toList();
   }
@@ -98,7 +99,7 @@ public record PodStatus(JsonNode json) {
   public List<String> runningContainers() {
     return containerStatuses()
         .filter(it -> it.path("state").has("running"))
-        .map(it -> it.path("name").asText())
+        .map(it -> it.path("name").asString(""))
         .toList();
   }
 
@@ -110,7 +111,7 @@ public record PodStatus(JsonNode json) {
   /** Describes a permanent failure of a selected container, with advice; empty if there is none. */
   public Optional<String> failure(Predicate<String> isSelected) {
     return containerStatuses()
-        .filter(it -> isSelected.test(it.path("name").asText()))
+        .filter(it -> isSelected.test(it.path("name").asString("")))
         .flatMap(container -> failureOf(container).stream())
         .findFirst()
         .map(why -> "pod " + name() + ": " + why);
@@ -119,29 +120,30 @@ public record PodStatus(JsonNode json) {
   /** Whether an image of this pod cannot be pulled. */
   boolean hasPullError() {
     return containerStatuses()
-        .anyMatch(it -> PULL_ERRORS.contains(it.at("/state/waiting/reason").asText()));
+        .anyMatch(it -> PULL_ERRORS.contains(it.at("/state/waiting/reason").asString("")));
   }
 
   private static Optional<String> failureOf(JsonNode container) {
     JsonNode waiting = container.at("/state/waiting");
-    if (PULL_ERRORS.contains(waiting.path("reason").asText())) {
+    if (PULL_ERRORS.contains(waiting.path("reason").asString(""))) {
       return Optional.of(
           "the cluster cannot pull the image %s; load it into the cluster, or push it and name it with %s"
               .formatted(
-                  container.path("image").asText(), imageSetting(container.path("name").asText())));
+                  container.path("image").asString(""),
+                  imageSetting(container.path("name").asString(""))));
     }
-    if (CONTAINER_START_ERRORS.contains(waiting.path("reason").asText())) {
-      return Optional.of(waiting.path("message").asText());
+    if (CONTAINER_START_ERRORS.contains(waiting.path("reason").asString(""))) {
+      return Optional.of(waiting.path("message").asString(""));
     }
     JsonNode terminated = container.at("/state/terminated");
-    return terminated.path("exitCode").asInt() == 0
+    return terminated.path("exitCode").asInt(0) == 0
         ? Optional.empty()
         : Optional.of(
             "its container %s exited with code %d %s"
                 .formatted(
-                    container.path("name").asText(),
-                    terminated.path("exitCode").asInt(),
-                    terminated.path("message").asText())
+                    container.path("name").asString(""),
+                    terminated.path("exitCode").asInt(0),
+                    terminated.path("message").asString(""))
                 .strip());
   }
 
@@ -162,7 +164,7 @@ public record PodStatus(JsonNode json) {
         + json.at("/status/conditions")
             .valueStream()
             .filter(it -> it.has("message"))
-            .map(it -> it.path("message").asText())
+            .map(it -> it.path("message").asString(""))
             .findFirst()
             .orElse("it is not running");
   }

@@ -1,7 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +22,8 @@ import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.RealTime;
 import minos.time.Time;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs a suite as an Indexed Job in a dedicated namespace. Needs no shared volume: Minos uploads
@@ -250,7 +250,7 @@ public final class SubmittedJob {
   private boolean hasEnded() throws FaultNotInjected {
     return retrying(() -> kubectl.list("jobs", Kubectl.NO_SELECTOR)).stream()
         .flatMap(job -> job.at("/status/conditions").valueStream())
-        .anyMatch(it -> it.path("type").asText().matches("Complete|Failed"));
+        .anyMatch(it -> it.path("type").asString("").matches("Complete|Failed"));
   }
 
   /**
@@ -262,7 +262,7 @@ public final class SubmittedJob {
         pod.json()
             .at("/metadata/annotations")
             .path("batch.kubernetes.io/job-completion-index")
-            .asInt();
+            .asInt(0);
     String linePrefix = "shard " + (shardIndex + 1) + ": ";
     Path archive = localFolder.resolve(pod.uid() + ".tar");
     try {

@@ -1,7 +1,5 @@
 package minos.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,8 @@ import minos.cluster.FaultNotInjected;
 import minos.local.OwnerProcess;
 import minos.local.UniqueNumber;
 import minos.log.MinosLog;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A namespace that Minos makes for one run, and removes afterwards. Here, {@link FaultNotInjected}
@@ -92,8 +92,9 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
       for (JsonNode namespace : cluster.list("namespaces", MANAGED_BY + "=minos")) {
         JsonNode metadata = namespace.path("metadata");
         if (!metadata.has("deletionTimestamp") && hasOwnerExited(metadata)) {
-          new TemporaryNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
-          messages.add("removed the namespace of a killed run: " + metadata.path("name").asText());
+          new TemporaryNamespace(cluster.withNamespace(metadata.path("name").asString(""))).close();
+          messages.add(
+              "removed the namespace of a killed run: " + metadata.path("name").asString(""));
         }
       }
     } catch (FaultNotInjected e) {
@@ -103,7 +104,7 @@ public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   }
 
   private static boolean hasOwnerExited(JsonNode metadata) {
-    String owner = metadata.path("annotations").path(OWNER_ANNOTATION).asText();
+    String owner = metadata.path("annotations").path(OWNER_ANNOTATION).asString("");
     return OwnerProcess.parse(owner).filter(OwnerProcess::hasExited).isPresent();
   }
 

@@ -1,20 +1,19 @@
 package minos.node.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Parses JSON (RFC 8259) strictly: no comments, trailing commas, duplicate keys or text after the
@@ -53,51 +52,50 @@ public final class JsonReader {
    * @throws IllegalArgumentException with the message {@code name:line:column: problem}
    */
   public static Located read(String inputName, String text) {
-    try (JsonParser json = JSON.createParser(text)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       try {
         if (json.nextToken() == null) {
-          throw new JsonParseException(json, "expected a value");
+          throw new StreamReadException(json, "expected a value");
         }
         Located value = readValue(json);
         if (json.nextToken() != null) {
-          throw new JsonParseException(json, "expected the end", json.currentTokenLocation());
+          throw new StreamReadException(json, "expected the end", json.currentTokenLocation());
         }
         return value;
-      } catch (JsonProcessingException e) {
-        JsonLocation at = Objects.requireNonNullElse(e.getLocation(), json.currentTokenLocation());
+      } catch (JacksonException e) {
+        TokenStreamLocation at =
+            Objects.requireNonNullElse(e.getLocation(), json.currentTokenLocation());
         String problem = e.getOriginalMessage().replaceAll(ADVICE, "");
         throw new IllegalArgumentException(
             "%s:%d:%d: %s".formatted(inputName, at.getLineNr(), at.getColumnNr(), problem), e);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory failed", e);
     }
   }
 
   /** Reads the value that begins with the current token. */
-  private static Located readValue(JsonParser json) throws IOException {
+  private static Located readValue(JsonParser json) {
     int line = json.currentTokenLocation().getLineNr();
     Object value =
         switch (json.currentToken()) {
           case START_OBJECT -> readObject(json);
           case START_ARRAY -> readArray(json);
-          case VALUE_STRING -> json.getText();
+          case VALUE_STRING -> json.getString();
           case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
-          default -> new Literal(json.getText());
+          default -> new Literal(json.getString());
         };
     return new Located(line, value);
   }
 
-  private static Map<String, Located> readObject(JsonParser json) throws IOException {
+  private static Map<String, Located> readObject(JsonParser json) {
     Map<String, Located> members = new LinkedHashMap<>();
-    for (String key = json.nextFieldName(); key != null; key = json.nextFieldName()) {
+    for (String key = json.nextName(); key != null; key = json.nextName()) {
       json.nextToken();
       members.put(key, readValue(json));
     }
     return members;
   }
 
-  private static List<Located> readArray(JsonParser json) throws IOException {
+  private static List<Located> readArray(JsonParser json) {
     List<Located> elements = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
       elements.add(readValue(json));

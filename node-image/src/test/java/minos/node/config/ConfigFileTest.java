@@ -131,7 +131,7 @@ class ConfigFileTest {
       value = {
         "[] | F:1: expected an object",
         "{\"id\":\"n1\",} | F:1:12: Unexpected character ('}' (code 125)): was expecting"
-            + " double-quote to start field name",
+            + " double-quote to start property name",
         "{\"id\":null} | F:1: \"id\": expected a string or number",
         "{\"peers\":[]} | F:1: \"peers\": expected {\"NAME\": \"HOST:PORT\", ...}",
         "{\"peers\":{\"n1\":7}} | F:1: \"n1\": expected \"HOST:PORT\"",

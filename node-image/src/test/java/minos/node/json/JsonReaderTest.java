@@ -45,7 +45,7 @@ class JsonReaderTest {
         "`` | f:1:1: expected a value",
         "{ | f:1:2: Unexpected end-of-input: expected close marker for Object",
         "[1} | f:1:3: Unexpected close marker '}': expected ']'",
-        "{\"a\":1,\"a\":2} | f:1:11: Duplicate field 'a'",
+        "{\"a\":1,\"a\":2} | f:1:11: Duplicate Object property \"a\"",
         "01 | f:1:2: Invalid numeric value: Leading zeroes not allowed",
         "NaN | f:1:4: Non-standard token 'NaN'",
         "{} 1 | f:1:4: expected the end",

@@ -2,9 +2,6 @@ package minos.app.course;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,6 +18,9 @@ import minos.app.course.CourseTestConfiguration.Kind;
 import minos.app.course.CourseTestConfiguration.Load;
 import minos.app.course.CourseTestConfiguration.Tolerance;
 import minos.cli.BadArguments;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.JsonNode;
 
 /** Parses a test configuration of the course CS3700, and reports all errors at once. */
 final class CourseTestConfigurationFile {
@@ -66,8 +66,8 @@ final class CourseTestConfigurationFile {
       JsonNode root = JSON.readTree(text);
       BadArguments.unless(root.isObject(), name + ": must be a JSON object");
       return new CourseTestConfigurationFile(name, root).read();
-    } catch (JsonProcessingException e) {
-      JsonLocation at = e.getLocation(); // null if a limit of the parser was exceeded
+    } catch (JacksonException e) {
+      TokenStreamLocation at = e.getLocation(); // null if a limit of the parser was exceeded
       String where =
           at == null ? "" : "line %d, column %d: ".formatted(at.getLineNr(), at.getColumnNr());
       throw new BadArguments(name + ": invalid JSON: " + where + e.getOriginalMessage());
@@ -118,13 +118,13 @@ final class CourseTestConfigurationFile {
       String field = "events[" + i + "]";
       JsonNode type = array.get(i).path("type");
       JsonNode time = array.get(i).path("time");
-      if (types.contains(type.asText())) {
+      if (types.contains(type.asString(""))) {
         events.add(
-            new Event(Kind.valueOf(type.asText().toUpperCase(Locale.ROOT)), time.asDouble()));
+            new Event(Kind.valueOf(type.asString("").toUpperCase(Locale.ROOT)), time.asDouble(0)));
       } else {
         addError(field + ".type", "%s is not one of %s".formatted(type, String.join(", ", types)));
       }
-      if (!time.isNumber() || time.asDouble() < 0 || time.asDouble() > lifetime) {
+      if (!time.isNumber() || time.asDouble(0) < 0 || time.asDouble(0) > lifetime) {
         addError(field + ".time", "%s is not a time from 0 to %s s".formatted(time, lifetime));
       }
     }
@@ -149,7 +149,7 @@ final class CourseTestConfigurationFile {
         gradeLimits.put(
             metric,
             new GradeLimits(
-                limits.get(0).asDouble(), limits.get(1).asDouble(), limits.get(2).asDouble()));
+                limits.get(0).asDouble(0), limits.get(1).asDouble(0), limits.get(2).asDouble(0)));
       } else {
         addError(
             "tests.benchmarks." + metric.jsonKey(),
@@ -188,14 +188,14 @@ final class CourseTestConfigurationFile {
     if (value.isMissingNode()) {
       return defaultValue;
     }
-    if (!value.isNumber() || value.asDouble() < min || value.asDouble() > max) {
+    if (!value.isNumber() || value.asDouble(0) < min || value.asDouble(0) > max) {
       addError(
           field,
           "%s is not a number from %s to %s"
               .formatted(value, formatNumber(min), formatNumber(max)));
       return defaultValue;
     }
-    return value.asDouble();
+    return value.asDouble(0);
   }
 
   private void addError(String field, String problem) {

@@ -2,8 +2,6 @@ package minos.app.course;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +16,9 @@ import minos.json.JsonTrees;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
 import minos.schema.StoredJsonFormat;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The result of a test of the CS3700 course: Minos's verdict and the course's scores.
@@ -75,18 +76,18 @@ record ScoredRun(
     try (BufferedReader lines = Files.newBufferedReader(messageLog)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);
-        long time = message.path("time").asLong();
+        long time = message.path("time").asLong(0);
         long sinceFirstRequest = time - accumulator.firstRequestNanos().orElse(time);
-        if (message.path("event").asText().equals("sent") && sinceFirstRequest < cutoffNanos) {
+        if (message.path("event").asString("").equals("sent") && sinceFirstRequest < cutoffNanos) {
           accumulator.addMessage(
               time,
-              message.path("source").asText(),
-              message.path("target").asText(),
-              message.path("message").path("type").asText(),
-              message.path("message").path("MID").asText());
+              message.path("source").asString(""),
+              message.path("target").asString(""),
+              message.path("message").path("type").asString(""),
+              message.path("message").path("MID").asString(""));
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw new FileAccessException(
           "cannot compute the scores: " + messageLog + ": " + e.getMessage());
     }

@@ -1,6 +1,5 @@
 package minos.app.flaws;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +18,7 @@ import minos.text.ClosestMatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
 
 /** {@code minos flaws}: prints the description ({@link Card}) of each bug that can be planted. */
 @Command(

@@ -1,6 +1,5 @@
 package minos.systems.cs3700;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +18,8 @@ import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The protocol of the course CS3700 (Northeastern University): each message is a datagram with a
@@ -111,25 +112,25 @@ final class Cs3700Protocol implements MessageProtocol {
   @Override
   public Interpretation interpret(String node, ObjectNode message) {
     for (String field : List.of("src", "dst", "leader", "type")) {
-      if (!message.path(field).isTextual()) {
+      if (!message.path(field).isString()) {
         return new Interpretation.Invalid("sent a message without the text field '" + field + "'");
       }
     }
     for (String field : List.of("src", "dst", "leader")) {
-      if (!message.path(field).asText().matches(ID_PATTERN)) {
+      if (!message.path(field).asString("").matches(ID_PATTERN)) {
         return new Interpretation.Invalid(
             "sent a message whose '" + field + "' does not have four hexadecimal digits");
       }
     }
-    sawWrongSrc |= !message.path("src").asText().equals(id(node));
+    sawWrongSrc |= !message.path("src").asString("").equals(id(node));
     synchronized (reportedLeaderByNode) {
       reportedLeaderByNode.remove(node); // So that the put moves the node to the end.
-      reportedLeaderByNode.put(node, message.path("leader").asText());
+      reportedLeaderByNode.put(node, message.path("leader").asString(""));
     }
-    if (message.path("type").asText().equals("hello")) {
+    if (message.path("type").asString("").equals("hello")) {
       return new Interpretation.Ready();
     }
-    String target = message.path("dst").asText();
+    String target = message.path("dst").asString("");
     if (target.equals(BROADCAST)) {
       return new Interpretation.Forward(
           nodes.stream().filter(other -> !other.equals(node)).toList());
@@ -256,17 +257,20 @@ final class Cs3700Protocol implements MessageProtocol {
 
     private void receive(ObjectNode message) {
       RequestInFlight request = pending;
-      if (request == null || !request.messageId.equals(message.path("MID").asText())) {
+      if (request == null || !request.messageId.equals(message.path("MID").asString(""))) {
         return; // a late answer, or a duplicate
       }
       pending = null;
-      lastLeaderId = message.path("leader").asText();
+      lastLeaderId = message.path("leader").asString("");
       Optional<String> leader = replicaWithId(lastLeaderId);
-      String type = message.path("type").asText();
+      String type = message.path("type").asString("");
+      JsonNode returned = message.path("value");
       switch (type) {
         case "ok" -> {
           Object value =
-              request.isRead() ? parseValue(message.path("value").asText()) : request.op.value();
+              request.isRead()
+                  ? parseValue(returned.isNull() ? "null" : returned.asString(""))
+                  : request.op.value();
           request.done.accept(new Completion(Op.Type.OK, value, Map.of("node", request.node)));
         }
         case "redirect" -> {

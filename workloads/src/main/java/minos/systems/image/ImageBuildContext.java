@@ -1,6 +1,5 @@
 package minos.systems.image;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +23,7 @@ import minos.local.Folders;
 import minos.node.NodeMain;
 import minos.text.BundledText;
 import minos.text.Sha256;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Creates the files that the node's container image is built from: Dockerfile, jar and Java

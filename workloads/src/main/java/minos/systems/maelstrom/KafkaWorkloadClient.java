@@ -2,9 +2,6 @@ package minos.systems.maelstrom;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +11,9 @@ import java.util.TreeMap;
 import minos.history.Op;
 import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Client state for Maelstrom's {@code kafka} workload. Tracks the assigned logs and their offsets,
@@ -55,7 +55,7 @@ final class KafkaWorkloadClient {
     JsonNode value = JSON.valueToTree(op.value());
     return switch (op.f()) {
       case "send" -> {
-        String log = value.path(0).asText();
+        String log = value.path(0).asString("");
         logs.add(log);
         ObjectNode send = request("send").put("key", log);
         yield send.set("msg", value.path(1));
@@ -63,7 +63,7 @@ final class KafkaWorkloadClient {
       case "assign" -> {
         ObjectNode list = request("list_committed_offsets");
         ArrayNode keys = list.putArray("keys");
-        value.forEach(log -> keys.add(log.asText()));
+        value.forEach(log -> keys.add(log.asString("")));
         yield list;
       }
       case "poll" -> {
@@ -97,11 +97,11 @@ final class KafkaWorkloadClient {
    * complete.
    */
   Optional<ObjectNode> nextRequest(Op op, JsonNode answer) {
-    switch (answer.path("type").asText()) {
+    switch (answer.path("type").asString("")) {
       case "send_ok" ->
           result =
               answer.path("offset").canConvertToExactIntegral()
-                  ? answer.path("offset").asLong()
+                  ? answer.path("offset").asLong(0)
                   : null;
       case "list_committed_offsets_ok" -> assign(op, answer.path(OFFSETS));
       case "poll_ok" -> {
@@ -130,8 +130,8 @@ final class KafkaWorkloadClient {
   private void assign(Op op, JsonNode committed) {
     Map<String, Long> assigned = new TreeMap<>();
     for (JsonNode each : JsonTrees.toTree(op.value())) {
-      String log = each.asText();
-      assigned.put(log, positions.getOrDefault(log, committed.path(log).asLong()));
+      String log = each.asString("");
+      assigned.put(log, positions.getOrDefault(log, committed.path(log).asLong(0)));
     }
     positions.clear();
     positions.putAll(assigned);
@@ -145,7 +145,7 @@ final class KafkaWorkloadClient {
         messagesByLog
             .computeIfAbsent(log.getKey(), key -> new ArrayList<>())
             .add(JSON.convertValue(offsetAndMessage, Object.class));
-        long offset = offsetAndMessage.path(0).asLong();
+        long offset = offsetAndMessage.path(0).asLong(0);
         if (offset >= pendingPositions.getOrDefault(log.getKey(), 0L)) {
           pendingPositions.put(log.getKey(), offset + 1);
           lastOffsets.put(log.getKey(), offset);

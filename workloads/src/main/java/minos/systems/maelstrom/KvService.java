@@ -1,13 +1,13 @@
 package minos.systems.maelstrom;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Optional;
 import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One of Maelstrom's key-value services, which the nodes under test can call: {@code lin-kv},
@@ -21,7 +21,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
   @Override
   public Optional<ObjectNode> answer(String client, JsonNode request) {
     JsonNode key = request.path("key");
-    return switch (request.path("type").asText()) {
+    return switch (request.path("type").asString("")) {
       case "read" -> Optional.of(read(client, key));
       case "write" -> {
         // Called for its side effect: it picks the replica for the write below.
@@ -60,7 +60,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
   private static @Nullable ObjectNode casError(
       @Nullable JsonNode current, JsonNode key, JsonNode request) {
     if (current == null) {
-      return request.path("create_if_not_exists").asBoolean() ? null : missingKeyError(key);
+      return request.path("create_if_not_exists").asBoolean(false) ? null : missingKeyError(key);
     }
     JsonNode expected = value(request, "from");
     return Objects.equals(current, expected)

@@ -1,7 +1,5 @@
 package minos.systems.maelstrom;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,8 @@ import minos.process.message.MessageNetwork;
 import minos.process.message.MessageProtocol;
 import minos.workload.maelstrom.BroadcastTopology;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Maelstrom's protocol: one JSON object per line, with {@code src}, {@code dest} and {@code body}.
@@ -116,7 +116,7 @@ final class MaelstromProtocol implements MessageProtocol {
   /** Until a program has answered {@code init}, it receives only messages from services. */
   @Override
   public boolean canDeliverBeforeReady(ObjectNode message) {
-    return services.contains(message.path("src").asText());
+    return services.contains(message.path("src").asString(""));
   }
 
   @Override
@@ -127,18 +127,18 @@ final class MaelstromProtocol implements MessageProtocol {
   @Override
   public Interpretation interpret(String node, ObjectNode message) {
     for (String field : List.of("src", "dest")) {
-      if (!message.path(field).isTextual()) {
+      if (!message.path(field).isString()) {
         return new Interpretation.Invalid("sent a message without the text field '" + field + "'");
       }
     }
-    String source = message.path("src").asText();
+    String source = message.path("src").asString("");
     if (!isKnownAddress(source)) {
       return new Interpretation.Invalid("sent a message in the name of unknown node " + source);
     }
     if (!(message.path("body") instanceof ObjectNode body)) {
       return new Interpretation.Invalid("sent a message whose 'body' is not an object");
     }
-    String target = message.path("dest").asText();
+    String target = message.path("dest").asString("");
     if (target.equals(HANDSHAKE_SENDER)) {
       return interpretHandshake(node, body);
     }
@@ -170,7 +170,7 @@ final class MaelstromProtocol implements MessageProtocol {
       return new Interpretation.Forward(List.of()); // to nobody
     }
     String requestType = id == INIT_REQUEST_ID ? "init" : "topology";
-    String type = body.path("type").asText();
+    String type = body.path("type").asString("");
     if (!type.equals(requestType + "_ok")) {
       return new Interpretation.Invalid(
           "answered %s with '%s'".formatted(requestType, type.isEmpty() ? "nothing" : type));
@@ -265,7 +265,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
     private void send(PendingOperation operation, String target, ObjectNode request) {
       long id = ++lastRequestId;
-      operation.openRequests.put(id, new OpenRequest(target, request.path("type").asText()));
+      operation.openRequests.put(id, new OpenRequest(target, request.path("type").asString("")));
       network.send(name, target, message(name, target, request.put("msg_id", id)));
     }
 
@@ -281,7 +281,7 @@ final class MaelstromProtocol implements MessageProtocol {
       if (operation == null) {
         return Optional.empty();
       }
-      String type = body.path("type").asText();
+      String type = body.path("type").asString("");
       JsonNode id = body.path("in_reply_to");
       if (!id.isIntegralNumber()) {
         boolean looksLikeReply =
@@ -292,7 +292,7 @@ final class MaelstromProtocol implements MessageProtocol {
             ? Optional.of("answered a client without 'in_reply_to'")
             : Optional.empty();
       }
-      OpenRequest request = operation.openRequests.get(id.asLong());
+      OpenRequest request = operation.openRequests.get(id.asLong(0));
       if (request == null) {
         return Optional.empty();
       }
@@ -313,7 +313,7 @@ final class MaelstromProtocol implements MessageProtocol {
       if (operation == null) {
         return;
       }
-      OpenRequest request = operation.openRequests.remove(body.path("in_reply_to").asLong());
+      OpenRequest request = operation.openRequests.remove(body.path("in_reply_to").asLong(0));
       if (request == null) {
         return; // a late answer, or a duplicate
       }

@@ -1,7 +1,5 @@
 package minos.systems.maelstrom;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +8,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import minos.json.JsonTrees;
 import minos.process.message.MessageNetwork;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Maelstrom's built-in services (see its doc/services.md), which nodes address by name.
@@ -58,7 +58,7 @@ final class MaelstromServices {
           name,
           message ->
               reply(name, message, protocol)
-                  .ifPresent(reply -> network.send(name, reply.path("dest").asText(), reply)));
+                  .ifPresent(reply -> network.send(name, reply.path("dest").asString(""), reply)));
     }
   }
 
@@ -67,7 +67,7 @@ final class MaelstromServices {
    * start an endless exchange with a program that also answers with errors.
    */
   Optional<ObjectNode> reply(String name, ObjectNode message, MaelstromProtocol protocol) {
-    String client = message.path("src").asText();
+    String client = message.path("src").asString("");
     JsonNode request = message.path("body");
     Optional<ObjectNode> answer =
         Objects.requireNonNull(services.get(name)).answer(client, request);
@@ -75,7 +75,7 @@ final class MaelstromServices {
       servicesThatReported.add(name);
       protocol.addRemark(
           "%s ignored messages of unknown type, first '%s' from %s"
-              .formatted(name, request.path("type").asText(), client));
+              .formatted(name, request.path("type").asString(""), client));
     }
     return answer.map(
         body -> protocol.message(name, client, body.set("in_reply_to", request.path("msg_id"))));
@@ -87,7 +87,7 @@ final class MaelstromServices {
 
     @Override
     public Optional<ObjectNode> answer(String client, JsonNode request) {
-      return request.path("type").asText().equals("ts")
+      return request.path("type").asString("").equals("ts")
           ? Optional.of(JsonTrees.newObject().put("type", "ts_ok").put("ts", next++))
           : Optional.empty();
     }

@@ -2,9 +2,6 @@ package minos.systems.maelstrom;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +11,9 @@ import minos.history.Op;
 import minos.json.JsonTrees;
 import minos.store.request.CasRefusals;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts operations to Maelstrom requests, and replies to completions (see Maelstrom's
@@ -127,13 +127,13 @@ record WorkloadRpcTranslator(String workload) {
   }
 
   private static boolean isReadOfZero(JsonNode step) {
-    return step.path(0).asText().equals("r")
+    return step.path(0).asString("").equals("r")
         && step.path(VALUE_INDEX).isIntegralNumber()
-        && step.path(VALUE_INDEX).asLong() == 0;
+        && step.path(VALUE_INDEX).asLong(0) == 0;
   }
 
   private static JsonNode withNullForZero(JsonNode transaction) {
-    ArrayNode steps = transaction.deepCopy();
+    ArrayNode steps = transaction.deepCopy().asArray();
     for (JsonNode step : steps) {
       if (isReadOfZero(step)) {
         ((ArrayNode) step).setNull(VALUE_INDEX);
@@ -149,14 +149,14 @@ record WorkloadRpcTranslator(String workload) {
    * error "key does not exist" is a successful read of null.
    */
   Completion completion(Op op, String node, JsonNode body) {
-    if (!body.path("type").asText().equals("error")) {
+    if (!body.path("type").asString("").equals("error")) {
       return new Completion(Op.Type.OK, result(op, body), Map.of("node", node));
     }
-    int code = body.path("code").asInt();
+    int code = body.path("code").asInt(0);
     if (workload.equals(LIN_KV) && op.f().equals(READ) && code == KvService.KEY_DOES_NOT_EXIST) {
       return new Completion(Op.Type.OK, null, Map.of("node", node));
     }
-    String error = (code + " " + body.path("text").asText()).strip();
+    String error = (code + " " + body.path("text").asString("")).strip();
     boolean isDefinite = READ_ONLY_OPS.contains(op.f()) || DEFINITE_ERROR_CODES.contains(code);
     Completion failure =
         new Completion(

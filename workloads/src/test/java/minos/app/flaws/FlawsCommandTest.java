@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Locale;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("minos flaws")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -100,14 +100,14 @@ class FlawsCommandTest {
     JsonNode array = new ObjectMapper().readTree(out.toString());
     assertEquals(Flaws.all().size(), array.size());
     for (JsonNode one : array) {
-      Flaw.Card card = Flaws.byId(one.get("id").asText()).orElseThrow().card();
+      Flaw.Card card = Flaws.byId(one.get("id").asString()).orElseThrow().card();
       assertAll(
-          () -> assertEquals(card.title(), one.get("title").asText()),
-          () -> assertEquals(card.citation(), one.get("citation").asText()),
-          () -> assertEquals(card.schedule(), one.get("schedule").asText()),
+          () -> assertEquals(card.title(), one.get("title").asString()),
+          () -> assertEquals(card.citation(), one.get("citation").asString()),
+          () -> assertEquals(card.schedule(), one.get("schedule").asString()),
           () ->
               assertEquals(
-                  card.breaks().name(), one.get("breaks").asText().toUpperCase(Locale.ROOT)));
+                  card.breaks().name(), one.get("breaks").asString().toUpperCase(Locale.ROOT)));
     }
   }
 

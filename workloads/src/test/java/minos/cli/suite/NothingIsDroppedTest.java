@@ -3,14 +3,6 @@ package minos.cli.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +44,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Changes each value and misspells each name in the inputs of {@code every-key.yaml}, one at a
@@ -142,7 +142,7 @@ class NothingIsDroppedTest {
       case "command line" -> planOf(request(input));
       case "case" -> suite(suiteWith(input), JsonTrees.newObject());
       case "case with --program" -> {
-        ObjectNode rest = input.deepCopy();
+        ObjectNode rest = input.deepCopy().asObject();
         ObjectNode typed = rest.deepCopy().retain("program").put("var", "cache=off");
         yield suite(suiteWith(rest.without("program")), typed);
       }
@@ -166,7 +166,7 @@ class NothingIsDroppedTest {
         .parseArgs(
             options
                 .propertyStream()
-                .map(it -> "--" + it.getKey() + "=" + it.getValue().asText())
+                .map(it -> "--" + it.getKey() + "=" + it.getValue().asString())
                 .toArray(String[]::new));
     return command;
   }
@@ -220,13 +220,14 @@ class NothingIsDroppedTest {
     String mapping =
         fields
             .propertyStream()
-            .map(it -> it.getKey() + "=" + it.getValue().asText())
+            .map(it -> it.getKey() + "=" + it.getValue().asString())
             .collect(Collectors.joining(","));
     LoadedHistory loaded =
         HistoryReader.load(file, /* lenient= */ false, FieldNames.parse(mapping));
     fields.forEach(name ->
         assertTrue(
-            !name.asText().endsWith("x") || loaded.warnings().toString().contains(name.asText()),
+            !name.asString().endsWith("x")
+                || loaded.warnings().toString().contains(name.asString()),
             () -> "no word about " + name));
     return List.of(loaded.columns().history().ops().toString(), loaded.warnings());
   }
@@ -277,10 +278,10 @@ class NothingIsDroppedTest {
     if (value.isNumber()) {
       return LongNode.valueOf(value.asLong() + 1);
     }
-    Matcher digit = Pattern.compile("[1-8]").matcher(value.asText());
-    return TextNode.valueOf(
+    Matcher digit = Pattern.compile("[1-8]").matcher(value.asString());
+    return StringNode.valueOf(
         digit.find()
             ? digit.replaceFirst(it -> String.valueOf(Integer.parseInt(it.group()) + 1))
-            : value.asText() + "x");
+            : value.asString() + "x");
   }
 }

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import minos.process.message.MessageProtocol.Interpretation;
@@ -18,6 +15,8 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @DisplayName("Maelstrom's protocol")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -86,7 +85,7 @@ class MaelstromProtocolTest {
     Interpretation forwarded = begun("echo").interpret("n1", message);
 
     assertEquals(new Interpretation.Forward(List.of("n3")), forwarded);
-    assertEquals("n2", message.path("src").asText());
+    assertEquals("n2", message.path("src").asString());
     assertEquals(1, message.path("id").asInt(), "after the one that began it");
   }
 
@@ -118,7 +117,7 @@ class MaelstromProtocolTest {
     return protocol;
   }
 
-  private static ObjectNode json(String text) throws JsonProcessingException {
+  private static ObjectNode json(String text) {
     return (ObjectNode) JSON.readTree(text.replace('\'', '"'));
   }
 }

@@ -3,10 +3,6 @@ package minos.systems.maelstrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +17,10 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @DisplayName("A service for nodes")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -111,7 +111,7 @@ class MaelstromServicesTest {
     answer("n2", "{'type':'write','key':2,'value':0}");
 
     assertEquals(22, answer("n2", swap(48, 7)).path("code").asInt(), "what n1 wrote is the last");
-    assertEquals("cas_ok", answer("n2", swap(49, 7)).path("type").asText());
+    assertEquals("cas_ok", answer("n2", swap(49, 7)).path("type").asString());
   }
 
   @Test
@@ -144,7 +144,7 @@ class MaelstromServicesTest {
   }
 
   private String ask(String request) {
-    return answer("n1", request).path("type").asText();
+    return answer("n1", request).path("type").asString();
   }
 
   private int code(String request) {
@@ -154,7 +154,7 @@ class MaelstromServicesTest {
   private JsonNode answer(String client, String request) {
     try {
       return service.answer(client, JSON.readTree(request.replace('\'', '"'))).orElseThrow();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(request, e);
     }
   }

@@ -2,9 +2,6 @@ package minos.systems.maelstrom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import minos.cluster.Client.Completion;
@@ -16,6 +13,8 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("A request to a program for Maelstrom")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -130,7 +129,7 @@ class WorkloadRpcTranslatorTest {
     return new Op(0, 0, 0, Op.Type.INVOKE, f, key, value, Map.of());
   }
 
-  private static JsonNode json(String text) throws JsonProcessingException {
+  private static JsonNode json(String text) {
     return JSON.readTree(text.replace('\'', '"'));
   }
 }

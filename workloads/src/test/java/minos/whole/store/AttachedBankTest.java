@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @DisplayName("A correct bank that is running already, and has customers")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -82,11 +82,12 @@ class AttachedBankTest {
       ObjectNode result = JsonTrees.newObject();
       switch (path) {
         case "/transfer" -> {
-          accounts.merge(body.path("from").asText(), -body.path("amount").asLong(), Long::sum);
-          accounts.merge(body.path("to").asText(), body.path("amount").asLong(), Long::sum);
+          accounts.merge(body.path("from").asString(), -body.path("amount").asLong(), Long::sum);
+          accounts.merge(body.path("to").asString(), body.path("amount").asLong(), Long::sum);
         }
-        case "/inc" -> result.put(body.asText(), accounts.merge(body.asText(), 1L, Long::sum));
-        case "/some" -> body.forEach(key -> result.put(key.asText(), accounts.get(key.asText())));
+        case "/inc" -> result.put(body.asString(), accounts.merge(body.asString(), 1L, Long::sum));
+        case "/some" ->
+            body.forEach(key -> result.put(key.asString(), accounts.get(key.asString())));
         default -> accounts.forEach((key, balance) -> result.put(key, balance));
       }
       exchange.sendResponseHeaders(200, 0);

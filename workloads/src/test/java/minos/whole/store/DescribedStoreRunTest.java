@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisplayName("A run of a described store")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -78,7 +78,7 @@ class DescribedStoreRunTest {
     assertTrue(recorded.getLast() > 2_200_000_000L, run.text());
     assertEquals(
         recorded.size(),
-        json("run.json").at("/test/ops/load").findValuesAsText("f").stream()
+        json("run.json").at("/test/ops/load").findValuesAsString("f").stream()
             .filter("write"::equals)
             .count(),
         replay.text());
@@ -91,7 +91,8 @@ class DescribedStoreRunTest {
             .readAll()
             .stream()
             .filter(op ->
-                op.path("f").asText().equals("write") && op.path("type").asText().equals("invoke"))
+                op.path("f").asString().equals("write")
+                    && op.path("type").asString().equals("invoke"))
             .map(op -> op.path("time").asLong())
             .toList();
   }
@@ -175,7 +176,7 @@ class DescribedStoreRunTest {
                     + " kill-one"),
         run.text());
     assertTrue(run.text().contains(" x1 · kill-one · seed"), run.text());
-    assertEquals("kill-one", json("verdict.json").at("/tested/faults/0/fault").asText());
+    assertEquals("kill-one", json("verdict.json").at("/tested/faults/0/fault").asString());
   }
 
   @Test
@@ -185,7 +186,7 @@ class DescribedStoreRunTest {
 
     assertEquals(ExitCode.UNKNOWN, run.exitCode(), run.text());
     assertTrue(
-        json("verdict.json").at("/reasons/0").asText().contains("n1 still acknowledged changes"),
+        json("verdict.json").at("/reasons/0").asString().contains("n1 still acknowledged changes"),
         run.text());
   }
 
@@ -203,7 +204,7 @@ class DescribedStoreRunTest {
             "--nodes=5");
 
     assertEquals("[\"n3\"]", json("faults.json").at("/faults/0/value").toString(), run.text());
-    assertEquals("pause-leader", json("faults.json").at("/faults/0/fault").asText());
+    assertEquals("pause-leader", json("faults.json").at("/faults/0/fault").asString());
     assertTrue(json("verdict.json").at("/tested/nodes/n5/reads").asInt() > 0, run.text());
   }
 

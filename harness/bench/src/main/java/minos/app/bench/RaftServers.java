@@ -2,7 +2,6 @@ package minos.app.bench;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +16,8 @@ import java.util.stream.Collectors;
 import minos.local.FreePorts;
 import minos.local.LocalProgram;
 import minos.raft.NodeId;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Starts three server processes of the reference store, which write with fsync. */
 final class RaftServers extends BenchCluster {
@@ -78,10 +79,10 @@ final class RaftServers extends BenchCluster {
     StringBuilder errors = new StringBuilder();
     for (NodeId server : addresses.keySet()) {
       try {
-        if (status(server).path("role").asText().equalsIgnoreCase("leader")) {
+        if (status(server).path("role").asString("").equalsIgnoreCase("leader")) {
           return server;
         }
-      } catch (IOException e) {
+      } catch (IOException | JacksonException e) {
         errors.append(", ").append(server).append(" does not answer: ").append(e.getMessage());
       }
     }
@@ -95,7 +96,7 @@ final class RaftServers extends BenchCluster {
   /** Whether any server is taking a snapshot. */
   boolean isTakingSnapshot() throws IOException {
     for (NodeId server : addresses.keySet()) {
-      if (status(server).path("takesSnapshot").asBoolean()) {
+      if (status(server).path("takesSnapshot").asBoolean(false)) {
         return true;
       }
     }
@@ -109,8 +110,8 @@ final class RaftServers extends BenchCluster {
    * @throws IOException if it has not caught up yet
    */
   private long requireCaughtUp(NodeId server) throws IOException {
-    long committed = status(leader()).path("commitIndex").asLong();
-    long applied = status(server).path("appliedIndex").asLong();
+    long committed = status(leader()).path("commitIndex").asLong(0);
+    long applied = status(server).path("appliedIndex").asLong(0);
     if (applied < committed) {
       throw new IOException("applied " + applied + " of " + committed + " entries");
     }
@@ -119,7 +120,7 @@ final class RaftServers extends BenchCluster {
 
   /** The current term of a server. */
   long term(NodeId server) throws IOException {
-    return status(server).path("term").asLong();
+    return status(server).path("term").asLong(0);
   }
 
   private JsonNode status(NodeId server) throws IOException {

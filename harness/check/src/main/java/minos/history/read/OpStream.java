@@ -1,6 +1,5 @@
 package minos.history.read;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import minos.history.read.event.TimeFields;
 import minos.history.read.json.JsonLinesReader;
 import minos.history.read.json.JsonOpParser;
 import minos.history.read.text.LineReader;
+import tools.jackson.core.JacksonException;
 
 /**
  * Streams ops from a JSON lines history that is still being written. Does not store the history.
@@ -89,7 +89,7 @@ public final class OpStream {
         problems.report(line, /* column= */ 1, problem.get(), MissingEventKind.UNREADABLE);
       }
       return Optional.of(op);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       if (reachedEndOfStream) {
         problems.warnTruncated(line);
       } else {

@@ -1,8 +1,5 @@
 package minos.history.write;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +11,9 @@ import java.util.Map;
 import minos.history.IndependentTuples;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes histories as JSON lines, one op per line: {@code
@@ -22,19 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonLines {
   private static final JsonFactory JSON =
-      new JsonFactoryBuilder().rootValueSeparator((String) null).build();
+      JsonFactory.builderWithJackson2Defaults().rootValueSeparator((String) null).build();
 
   private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(256);
-  private final JsonGenerator json;
-
-  /** Creates a printer, which is faster for many ops than the static methods. */
-  public JsonLines() {
-    try {
-      json = JSON.createGenerator(buffer);
-    } catch (IOException e) {
-      throw new IllegalStateException("writing to memory failed", e);
-    }
-  }
+  private final JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), buffer);
 
   public static void write(Iterable<Op> ops, OutputStream out) throws IOException {
     JsonLines printer = new JsonLines();
@@ -62,19 +53,11 @@ public final class JsonLines {
     return printToString(() -> writeLine(op));
   }
 
-  private interface PrintAction {
-    void print() throws IOException;
-  }
-
-  private String printToString(PrintAction action) {
-    try {
-      buffer.reset();
-      action.print();
-      json.flush();
-      return buffer.toString(StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IllegalStateException("writing to memory failed", e);
-    }
+  private String printToString(Runnable action) {
+    buffer.reset();
+    action.run();
+    json.flush();
+    return buffer.toString(StandardCharsets.UTF_8);
   }
 
   /** Writes the line and its newline in a single call, to avoid partial lines. */
@@ -85,33 +68,33 @@ public final class JsonLines {
     buffer.writeTo(out);
   }
 
-  private void writeLine(Op op) throws IOException {
+  private void writeLine(Op op) {
     json.writeStartObject();
-    json.writeNumberField("index", op.index());
-    json.writeNumberField("time", op.time());
+    json.writeNumberProperty("index", op.index());
+    json.writeNumberProperty("time", op.time());
     if (op.isByNemesis()) {
-      json.writeStringField("process", "nemesis");
+      json.writeStringProperty("process", "nemesis");
     } else {
-      json.writeNumberField("process", op.process());
+      json.writeNumberProperty("process", op.process());
     }
-    json.writeStringField("type", op.type().label());
-    json.writeStringField("f", op.f());
+    json.writeStringProperty("type", op.type().label());
+    json.writeStringProperty("f", op.f());
     // A null key is written only if readers would otherwise mistake the value for [key, value].
     if (op.key() != null || IndependentTuples.looksLikeTuple(op)) {
-      json.writeFieldName("key");
+      json.writeName("key");
       write(op.key());
     }
-    json.writeFieldName("value");
+    json.writeName("value");
     write(op.value());
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
-      json.writeFieldName(field.getKey());
+      json.writeName(field.getKey());
       write(field.getValue());
     }
     json.writeEndObject();
     json.writeRaw('\n');
   }
 
-  private void write(@Nullable Object value) throws IOException {
+  private void write(@Nullable Object value) {
     switch (value) {
       case null -> json.writeNull();
       case Long number -> json.writeNumber(number);
@@ -130,7 +113,7 @@ public final class JsonLines {
       case Map<?, ?> map -> {
         json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName(String.valueOf(entry.getKey()));
+          json.writeName(String.valueOf(entry.getKey()));
           write(entry.getValue());
         }
         json.writeEndObject();

@@ -1,7 +1,5 @@
 package minos.check.aggregate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.Objects;
 import minos.history.History;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Builds a history from text, one event a line: {@code 0 add 1} invokes; {@code 0 ok}, {@code 0 ok
@@ -57,7 +57,7 @@ final class HistoryScript {
   private static @Nullable Object value(String json) {
     try {
       return JSON.readValue(json, Object.class);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(json, e);
     }
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
 
 @DisplayName("A history in columns")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
@@ -108,7 +108,7 @@ class ColumnsTest {
       WellFormednessCheck rules = new WellFormednessCheck();
       rules.checkNext(parsed(INVOKE));
       return rules.checkNext(parsed(second)).orElseThrow();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return "not JSON";
     } catch (IOException | IllegalArgumentException e) {
       return String.valueOf(e.getMessage());

@@ -1,8 +1,5 @@
 package minos.report.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import minos.json.JsonTrees;
@@ -15,6 +12,9 @@ import minos.report.statistics.ReplicationStatistics;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.schema.StoredJsonFormat;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes {@code figures.json}: the statistics of a run. */
 final class StatisticsJson {
@@ -98,7 +98,7 @@ final class StatisticsJson {
   static Optional<String> readContradictionSentence(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.FIGURES, root -> root.path(CONTRADICTION).path(SENTENCE))
-        .map(JsonNode::textValue);
+        .flatMap(JsonNode::stringValueOpt);
   }
 
   private static void putAvailability(ObjectNode node, OptionalDouble availability) {

@@ -1,7 +1,5 @@
 package minos.suite.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +13,8 @@ import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the report of a suite to and from {@code suite.json}; docs/reference/results.md
@@ -92,12 +92,12 @@ public final class SuiteJson {
                 JsonTrees.stringFields(node.path("options")),
                 SuiteCase.Expectation.valueOf(
                     JsonTrees.requiredString(node, "expects").toUpperCase(Locale.ROOT)),
-                node.path("ifAvailable").asBoolean(),
+                node.path("ifAvailable").asBoolean(false),
                 JsonTrees.requiredString(node, "where"))
             .withValidRunLimit(node.path(ATTEMPTS_MAX_KEY).asInt(1))
             .withReplay(
                 optionalString(node, "replays")
-                    .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));
+                    .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean(false))));
     SuiteCase testCase =
         optionalString(node, "store").map(baseCase::withStoreName).orElse(baseCase);
 
@@ -113,6 +113,6 @@ public final class SuiteJson {
 
   private static Optional<String> optionalString(JsonNode node, String field) {
     JsonNode value = node.path(field);
-    return value.isTextual() ? Optional.of(value.textValue()) : Optional.empty();
+    return value.isString() ? Optional.of(value.stringValue()) : Optional.empty();
   }
 }

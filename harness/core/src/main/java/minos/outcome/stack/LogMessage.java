@@ -1,6 +1,5 @@
 package minos.outcome.stack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.json.JsonTrees;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A line of a server's output, without what its logger has put in front of it.
@@ -137,7 +137,7 @@ record LogMessage(Level level, OptionalInt secondOfDay, String text) {
     StringBuilder stack = new StringBuilder();
     for (Map.Entry<String, JsonNode> field : json.properties()) {
       String value =
-          field.getValue().isTextual() ? field.getValue().asText() : field.getValue().toString();
+          field.getValue().isString() ? field.getValue().asString("") : field.getValue().toString();
       if (JSON_LEVEL_FIELDS.contains(field.getKey())) {
         level = Level.named(value);
       } else if (JSON_MESSAGE_FIELD.matcher(field.getKey()).matches()) {

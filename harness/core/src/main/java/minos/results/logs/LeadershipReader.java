@@ -1,6 +1,5 @@
 package minos.results.logs;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +15,7 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.run.RunResult;
 import minos.text.KeywordFilter;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finds out which node was leader when. Uses the first of these sources that has such events: the

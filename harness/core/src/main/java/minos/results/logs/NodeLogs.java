@@ -1,6 +1,5 @@
 package minos.results.logs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import minos.local.Folders;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the logs and events of a run's nodes. Times are relative to the run's start; without a
@@ -144,7 +144,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
                   ? JsonTrees.tryParse(line)
                   : Optional.empty();
           if (event.isPresent()) {
-            Instant timestamp = Instant.ofEpochMilli(event.get().path("time").asLong());
+            Instant timestamp = Instant.ofEpochMilli(event.get().path("time").asLong(0));
             lastNanos =
                 correction.toRunTime(
                     node, Duration.between(runStart, timestamp).toNanos(), lastNanos);

@@ -3,8 +3,6 @@ package minos.results.runs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,8 @@ import minos.results.VerdictJson;
 import minos.schema.StoredJsonFormat;
 import minos.schema.UnreadableJsonException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the summary of a run from its folder, without its history. */
 final class RunSummaryReader {
@@ -73,31 +73,31 @@ final class RunSummaryReader {
       String path, long modifiedMillis, JsonNode run, JsonNode verdict, JsonNode figures) {
     JsonNode test = run.path("test");
     JsonNode contradiction = figures.path("contradiction");
-    String firstReason = verdict.path("reasons").path(0).asText();
-    String storeFailureName = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
+    String firstReason = verdict.path("reasons").path(0).asString("");
+    String storeFailureName = verdict.path(VerdictJson.FAILURE).asString("").replace('-', ' ');
     return new RunSummary(
         path,
         modifiedMillis,
-        run.path("started").asText(),
-        test.path("system").asText(),
-        test.path("workload").asText(),
-        test.path("in").asText(),
-        test.path("nodes").asInt(),
+        run.path("started").asString(""),
+        test.path("system").asString(""),
+        test.path("workload").asString(""),
+        test.path("in").asString(""),
+        test.path("nodes").asInt(0),
         String.join(",", JsonTrees.strings(test.path("faults"))),
         String.join(",", JsonTrees.strings(test.path("flaws"))),
-        test.path("seed").asLong(),
-        run.path("versions").path("minos").asText(),
-        verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asText(),
+        test.path("seed").asLong(0),
+        run.path("versions").path("minos").asString(""),
+        verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asString(""),
         firstReason.length() <= REASON_LENGTH_MAX
             ? firstReason
             : firstReason.substring(0, REASON_LENGTH_MAX) + "…",
-        contradiction.path("rule").asText(/* defaultValue= */ storeFailureName),
-        figures.path("ops").asLong(),
-        figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
+        contradiction.path("rule").asString(/* defaultValue= */ storeFailureName),
+        figures.path("ops").asLong(0),
+        figures.hasNonNull("availability") ? figures.path("availability").asDouble(0) : null,
         JsonTrees.longOrNull(figures, "p99Nanos"),
         longestRecoveryNanos(figures.path("faults")),
         JsonTrees.longOrNull(contradiction, "seenNanos"),
-        verdict.path("checkMillis").asLong());
+        verdict.path("checkMillis").asLong(0));
   }
 
   /** Null if there were no faults, or if the store never recovered from one of them. */

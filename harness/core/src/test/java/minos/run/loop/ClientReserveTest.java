@@ -79,8 +79,8 @@ class ClientReserveTest {
         reasons
             .getFirst()
             .endsWith(
-                "started after the first 3.0 s succeeded; if the store needs longer to elect a"
-                    + " leader, raise 'takeover'."),
+                "more than 3.0 s after it, and before its healing began; if the store needs longer"
+                    + " to elect a leader, raise 'takeover'."),
         reasons::toString);
   }
 

@@ -1,6 +1,5 @@
 package minos.store.client;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -9,6 +8,7 @@ import minos.process.ClientProgram;
 import minos.store.request.ClientProgramProtocol;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Sends requests to a running client program, which may answer them in any order. Runs on the event

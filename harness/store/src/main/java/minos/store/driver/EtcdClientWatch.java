@@ -1,10 +1,10 @@
 package minos.store.driver;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One client's etcd watch in the {@code watch} workload. It stays open until the client switches
@@ -59,7 +59,7 @@ final class EtcdClientWatch implements AutoCloseable {
         .call(server, "/v3/kv/range", rangeRequest.put("serializable", true).put("keys_only", true))
         .path("kvs")
         .valueStream()
-        .anyMatch(key -> key.path("mod_revision").asLong() > afterRevision);
+        .anyMatch(key -> key.path("mod_revision").asLong(0) > afterRevision);
   }
 
   private EtcdWatch open(DriverSettings.Server server, long afterRevision) throws IOException {

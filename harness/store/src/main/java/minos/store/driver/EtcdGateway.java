@@ -2,7 +2,6 @@ package minos.store.driver;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.json.JsonTrees;
 import minos.store.http.HttpClientPool;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends requests to the JSON gateways of etcd, and logs in first if a user is configured. Its
@@ -44,7 +44,7 @@ final class EtcdGateway implements AutoCloseable {
   record Answer(int status, JsonNode body) {
     /** Formats the error. etcd 3.6 gives the reason only as {@code message}. */
     String error() {
-      String why = body.path("error").asText(body.path("message").asText("no reason"));
+      String why = body.path("error").asString(body.path("message").asString("no reason"));
       return "HTTP " + status + ": " + why;
     }
   }
@@ -137,7 +137,7 @@ final class EtcdGateway implements AutoCloseable {
       if (!answer.body().has("token") && !error.contains("authentication is not enabled")) {
         throw new IOException(error);
       }
-      token.complete(answer.body().path("token").asText());
+      token.complete(answer.body().path("token").asString(""));
     } catch (IOException e) {
       token.completeExceptionally(e);
     }

@@ -2,8 +2,6 @@ package minos.store.driver;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,6 +15,8 @@ import minos.store.request.CasRefusals;
 import minos.store.request.StoreOperations;
 import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates an operation into an etcd request, and the response into a completion. Does no I/O.
@@ -125,7 +125,7 @@ record EtcdOperationTranslator(
         "/v3/kv/txn",
         transaction.toString(),
         /* isMutation= */ true,
-        body -> body.path("succeeded").asBoolean() ? op.value() : CAS_MISMATCH);
+        body -> body.path("succeeded").asBoolean(false) ? op.value() : CAS_MISMATCH);
   }
 
   /** The range of all keys with a prefix, which must not be empty. */
@@ -145,7 +145,7 @@ record EtcdOperationTranslator(
     if (entry.isMissingNode()) {
       return null;
     }
-    String text = Base64Text.decode(entry.path("value").asText());
+    String text = Base64Text.decode(entry.path("value").asString(""));
     // Ballast (background data outside the history) is a string; all other values are numbers.
     return op.extra().containsKey(Client.BALLAST) ? text : Long.valueOf(text);
   }
@@ -153,7 +153,7 @@ record EtcdOperationTranslator(
   private static List<Long> parseSetElements(JsonNode body, String prefix) {
     return body.path("kvs")
         .valueStream()
-        .map(entry -> Base64Text.decode(entry.path("key").asText()).substring(prefix.length()))
+        .map(entry -> Base64Text.decode(entry.path("key").asString("")).substring(prefix.length()))
         .map(Long::valueOf)
         .sorted()
         .toList();

@@ -1,7 +1,5 @@
 package minos.store.driver;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,8 @@ import java.util.TreeMap;
 import minos.json.JsonTrees;
 import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates the {@code etcd} model's range reads and transactions into requests, and responses
@@ -28,7 +28,7 @@ record EtcdRevisionRequests(String prefix) {
       return requestWithKey(range.get("key"));
     }
     ObjectNode request =
-        EtcdOperationTranslator.prefixRange(prefix).put("limit", range.path("limit").asLong());
+        EtcdOperationTranslator.prefixRange(prefix).put("limit", range.path("limit").asLong(0));
     request.setAll(requestWithKey(range.path("from")));
     return range.has("to")
         ? request.set("range_end", requestWithKey(range.get("to")).get("key"))
@@ -39,13 +39,13 @@ record EtcdRevisionRequests(String prefix) {
     ObjectNode request = JsonTrees.newObject();
     for (JsonNode condition : transaction.path("if")) {
       // A condition is [key, "version" or "revision", expected number].
-      boolean isVersion = condition.path(1).asText().equals("version");
+      boolean isVersion = condition.path(1).asString("").equals("version");
       request
           .withArray("compare")
           .add(
               requestWithKey(condition.path(0))
                   .put("target", isVersion ? "VERSION" : "MOD")
-                  .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong()));
+                  .put(isVersion ? "version" : "mod_revision", condition.path(2).asLong(0)));
     }
     transaction.path("then").forEach(step -> request.withArray("success").add(stepRequest(step)));
     transaction.path("else").forEach(step -> request.withArray("failure").add(stepRequest(step)));
@@ -57,11 +57,12 @@ record EtcdRevisionRequests(String prefix) {
    */
   private JsonNode stepRequest(JsonNode step) {
     ObjectNode request = JsonTrees.newObject();
-    return switch (step.path(0).asText()) {
+    return switch (step.path(0).asString("")) {
       case "put" ->
           request.set(
               "request_put",
-              requestWithKey(step.path(1)).put("value", Base64Text.encode(step.path(2).asText())));
+              requestWithKey(step.path(1))
+                  .put("value", Base64Text.encode(step.path(2).asString(""))));
       case "delete" -> request.set("request_delete_range", requestWithKey(step.path(1)));
       case "range" -> request.set("request_range", rangeRequest(step.path(1)));
       default -> throw new IllegalArgumentException("unknown step of a txn: " + step);
@@ -69,7 +70,7 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   private ObjectNode requestWithKey(JsonNode key) {
-    return EtcdOperationTranslator.requestWithKey(prefix + key.asText());
+    return EtcdOperationTranslator.requestWithKey(prefix + key.asString(""));
   }
 
   Map<String, Object> rangeResult(JsonNode answer) {
@@ -81,10 +82,10 @@ record EtcdRevisionRequests(String prefix) {
                 List.of(
                     parseKey(entry, prefix),
                     parseValue(entry),
-                    entry.path("mod_revision").asLong(),
-                    entry.path("version").asLong()))
+                    entry.path("mod_revision").asLong(0),
+                    entry.path("version").asLong(0)))
             .toList();
-    return new TreeMap<>(Map.of("count", answer.path("count").asLong(), "found", entries));
+    return new TreeMap<>(Map.of("count", answer.path("count").asLong(0), "found", entries));
   }
 
   Map<String, Object> transactionResult(JsonNode answer) {
@@ -95,15 +96,15 @@ record EtcdRevisionRequests(String prefix) {
       } else if (step.has("response_put")) {
         results.add(null); // a put has no result
       } else {
-        results.add(step.path("response_delete_range").path("deleted").asLong());
+        results.add(step.path("response_delete_range").path("deleted").asLong(0));
       }
     }
     return new TreeMap<>(
-        Map.of("succeeded", answer.path("succeeded").asBoolean(), "results", results));
+        Map.of("succeeded", answer.path("succeeded").asBoolean(false), "results", results));
   }
 
   static String parseKey(JsonNode entry, String prefix) {
-    String key = Base64Text.decode(entry.path("key").asText());
+    String key = Base64Text.decode(entry.path("key").asString(""));
     return key.startsWith(prefix) ? key.substring(prefix.length()) : key;
   }
 
@@ -112,7 +113,7 @@ record EtcdRevisionRequests(String prefix) {
    * flag.
    */
   static Object parseValue(JsonNode entry) {
-    String text = Base64Text.decode(entry.path("value").asText());
+    String text = Base64Text.decode(entry.path("value").asString(""));
     boolean isLong = text.matches("-?[0-9]{1,18}");
     return isLong ? (Object) Long.valueOf(text) : text;
   }

@@ -1,6 +1,5 @@
 package minos.store.driver;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import minos.history.Op;
 import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Executes the {@code revisions} workload for all clients of a run. Blocking and thread-safe.
@@ -77,7 +77,8 @@ final class EtcdRevisions implements AutoCloseable {
    * the oldest remaining revision, where bugs are common.
    */
   private long resolveRevision(JsonNode argument) {
-    return Math.max(compactedRevision.get(), latestRevision.get() - argument.path("back").asLong());
+    return Math.max(
+        compactedRevision.get(), latestRevision.get() - argument.path("back").asLong(0));
   }
 
   private Object transaction(DriverSettings.Server server, JsonNode transaction)
@@ -93,7 +94,7 @@ final class EtcdRevisions implements AutoCloseable {
 
   private static boolean changedAnyKey(JsonNode response) {
     return response.has("response_put")
-        || response.at("/response_delete_range/deleted").asLong() > 0;
+        || response.at("/response_delete_range/deleted").asLong(0) > 0;
   }
 
   private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
@@ -143,7 +144,7 @@ final class EtcdRevisions implements AutoCloseable {
                 requests.prefix(),
                 openAfterRevision,
                 /* notifiesProgress= */ true,
-                /* extraWatches= */ argument.path("others").asInt());
+                /* extraWatches= */ argument.path("others").asInt(0));
         slot.watch = watch;
       }
       long afterRevision = watch.lastConsumedRevision();
@@ -166,7 +167,7 @@ final class EtcdRevisions implements AutoCloseable {
    */
   private long startRevision(JsonNode argument) {
     return argument.has("others")
-        ? Math.max(1, latestRevision.get() - argument.path("back").asLong())
+        ? Math.max(1, latestRevision.get() - argument.path("back").asLong(0))
         : resolveRevision(argument);
   }
 
@@ -204,7 +205,7 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   private static long revisionOf(JsonNode answer) {
-    return answer.path("header").path("revision").asLong();
+    return answer.path("header").path("revision").asLong(0);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package minos.store.driver;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import minos.json.JsonTrees;
 import org.apache.hc.core5.io.Closer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An open watch of all keys with a prefix, on one server. Its responses are queued until they are
@@ -122,23 +123,23 @@ final class EtcdWatch implements AutoCloseable {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode result = JsonTrees.parse(line).path("result");
         // Skip the extra watches. Id 0 is this watch, and -1 means all watches.
-        if (result.path("watch_id").asLong() > 0) {
+        if (result.path("watch_id").asLong(0) > 0) {
           continue;
         }
-        if (result.isMissingNode() || result.path("canceled").asBoolean()) {
+        if (result.isMissingNode() || result.path("canceled").asBoolean(false)) {
           return;
         }
         if (result.has("events")) {
           responses.add(
               result.get("events").valueStream().<List<?>>map(this::parseChange).toList());
-        } else if (result.path("created").asBoolean()) {
+        } else if (result.path("created").asBoolean(false)) {
           isCreated = true;
         } else if (isCreated) {
-          List<?> progressNotification = List.of(result.path("header").path("revision").asLong());
+          List<?> progressNotification = List.of(result.path("header").path("revision").asLong(0));
           responses.add(List.<List<?>>of(progressNotification));
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       // The watch has ended; the client's next operation opens a new one.
     }
   }
@@ -146,8 +147,8 @@ final class EtcdWatch implements AutoCloseable {
   private List<?> parseChange(JsonNode event) {
     JsonNode entry = event.path("kv");
     return Arrays.asList(
-        entry.path("mod_revision").asLong(),
-        event.path("type").asText().equals("DELETE")
+        entry.path("mod_revision").asLong(0),
+        event.path("type").asString("").equals("DELETE")
             ? null
             : EtcdRevisionRequests.parseValue(entry),
         EtcdRevisionRequests.parseKey(entry, prefix));

@@ -1,15 +1,14 @@
 package minos.store.request;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.util.List;
 import java.util.regex.Pattern;
 import minos.external.UserProgram;
 import minos.history.JsonValueNormalizer;
 import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * Converts what a store has answered to values for the history. A store may spell the number that
@@ -31,7 +30,7 @@ public final class AnswerValues {
     return NUMBER.matcher(text).matches() ? JsonValueNormalizer.parseNumber(text) : text;
   }
 
-  static JsonNode parse(String json) throws JsonProcessingException {
+  static JsonNode parse(String json) {
     return JSON_READER.readTree(json);
   }
 
@@ -40,7 +39,7 @@ public final class AnswerValues {
     if (value.isArray()) {
       return ofArray(value);
     }
-    return value.isTextual() ? ofText(value.textValue()) : UserProgram.toValue(value);
+    return value.isString() ? ofText(value.stringValue()) : UserProgram.toValue(value);
   }
 
   static List<@Nullable Object> ofArray(JsonNode array) {

@@ -3,14 +3,14 @@ package minos.store.request;
 import static minos.external.UserProgram.abbreviate;
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import minos.external.UserProgram;
 import minos.history.Mismatch;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The protocol between Minos and a client program: each line is a JSON object. */
 public final class ClientProgramProtocol {
@@ -96,7 +96,7 @@ public final class ClientProgramProtocol {
     JsonNode result;
     try {
       result = AnswerValues.parse(line);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new Malformed(
           "wrote '" + abbreviate(line) + "', which is not JSON; log to standard error");
     }
@@ -104,17 +104,17 @@ public final class ClientProgramProtocol {
       throw new Malformed("wrote '" + abbreviate(line) + "' without the id of a request");
     }
     return new Result(
-        result.get("id").longValue(),
-        type(result.path("type").asText(), line),
+        result.get("id").asLong(0),
+        type(result.path("type").asString(""), line),
         result.path("value"),
-        result.path("error").asText(),
+        result.path("error").asString(""),
         mismatch(result, line));
   }
 
   private static Mismatch mismatch(JsonNode result, String line) throws Malformed {
     JsonNode said = result.path(Op.MISMATCH);
     if (said.isMissingNode() || said.isNull()) {
-      return CasRefusals.meaningOf(result.path("error").asText());
+      return CasRefusals.meaningOf(result.path("error").asString(""));
     }
     if (!said.isBoolean()) {
       throw new Malformed(

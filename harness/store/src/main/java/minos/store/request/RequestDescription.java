@@ -2,10 +2,6 @@ package minos.store.request;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +17,10 @@ import minos.history.Mismatch;
 import minos.history.Op;
 import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Describes the request for one kind of operation, and how to interpret the answers. Does no I/O.
@@ -85,7 +85,7 @@ public record RequestDescription(
      * Extracts the value from a raw answer. Example: {@code (is {value})} extracts 7 from {@code
      * key 1 (is 7)}.
      */
-    JsonNode findInText(String answer, @Nullable Object key) throws JsonProcessingException {
+    JsonNode findInText(String answer, @Nullable Object key) {
       boolean isJsonPointer = !pointer.text().contains(VALUE);
       if (isJsonPointer) {
         return findInJson(AnswerValues.parse(answer), key);
@@ -95,16 +95,16 @@ public record RequestDescription(
       String group = template.endsWith(VALUE) ? "\\E(.*)\\Q" : "\\E(.*?)\\Q";
       Matcher matcher =
           Pattern.compile(Pattern.quote(template).replace(VALUE, group)).matcher(answer);
-      return matcher.find() ? TextNode.valueOf(matcher.group(1).strip()) : JSON.missingNode();
+      return matcher.find() ? StringNode.valueOf(matcher.group(1).strip()) : JSON.missingNode();
     }
 
     /** The value as a string; empty if the answer has none. */
     public Optional<String> findString(String answer) {
       try {
         return Optional.of(findInText(answer, /* key= */ null))
-            .filter(it -> it.isValueNode() && !it.isNull() && !it.asText().isEmpty())
-            .map(it -> base64 ? Base64Text.decode(it.asText()) : it.asText());
-      } catch (JsonProcessingException | IllegalArgumentException e) {
+            .filter(it -> it.isValueNode() && !it.isNull() && !it.asString("").isEmpty())
+            .map(it -> base64 ? Base64Text.decode(it.asString("")) : it.asString(""));
+      } catch (JacksonException | IllegalArgumentException e) {
         return Optional.empty();
       }
     }
@@ -168,7 +168,7 @@ public record RequestDescription(
     }
     try {
       return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       return UnreadableAnswerException.markUnreadable(
           ambiguousOutcome(op, answer + ", " + missingValueAdvice(), node));
     }
@@ -247,7 +247,7 @@ public record RequestDescription(
         .orElse("which has no value: describe such answers with 'ok', 'fail' or 'absent'");
   }
 
-  private @Nullable Object result(Op op, String text) throws JsonProcessingException {
+  private @Nullable Object result(Op op, String text) {
     return switch (StoreOperations.resultKind(op)) {
       case NONE -> op.value();
       case NUMBER -> parseScalar(op.key(), text);
@@ -261,14 +261,14 @@ public record RequestDescription(
    * Parses a JSON result. Without a value locator, a non-JSON answer such as {@code OK} becomes a
    * string.
    */
-  private @Nullable Object parseJson(Op op, String text) throws JsonProcessingException {
+  private @Nullable Object parseJson(Op op, String text) {
     JsonNode root;
     try {
       root =
           AnswerValues.JSON_READER
               .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
               .readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       if (valueLocator.isPresent()) {
         throw e;
       }
@@ -279,11 +279,11 @@ public record RequestDescription(
       throw new IllegalArgumentException("no value");
     }
     return valueLocator.filter(ValueLocator::base64).isPresent()
-        ? toHistoryValue(Base64Text.decode(located.asText()))
+        ? toHistoryValue(Base64Text.decode(located.asString("")))
         : UserProgram.toValue(located);
   }
 
-  private Object parseList(Op op, String text) throws JsonProcessingException {
+  private Object parseList(Op op, String text) {
     JsonNode root = AnswerValues.parse(text);
     JsonNode located = valueLocator.map(locator -> locator.findInJson(root, op.key())).orElse(root);
     if (op.f().equals("read") && (text.isBlank() || root.isNull() || located.isNull())) {
@@ -303,8 +303,7 @@ public record RequestDescription(
    *
    * @throws IllegalArgumentException if the answer has no value
    */
-  private @Nullable Object parseScalar(@Nullable Object key, String text)
-      throws JsonProcessingException {
+  private @Nullable Object parseScalar(@Nullable Object key, String text) {
     String body = TextTemplate.unquoted(text.strip());
     Object wholeAnswer = toHistoryValue(body);
     // An answer of "" or "null" means nil, so there is nothing to locate in it.
@@ -312,14 +311,16 @@ public record RequestDescription(
       return wholeAnswer;
     }
     JsonNode located = valueLocator.get().findInText(text, key);
-    if (located.isMissingNode() || located.isContainerNode()) {
+    if (located.isMissingNode() || located.isContainer()) {
       throw new IllegalArgumentException("no value");
     }
     if (located.isNull()) {
       return null;
     }
     return toHistoryValue(
-        valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
+        valueLocator.get().base64()
+            ? Base64Text.decode(located.asString(""))
+            : located.asString(""));
   }
 
   /**
@@ -343,7 +344,7 @@ public record RequestDescription(
     }
     try {
       return parseScalar(/* key= */ null, answer.text()) instanceof Long term ? term : 0;
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       return 0;
     }
   }

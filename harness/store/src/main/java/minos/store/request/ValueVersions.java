@@ -2,7 +2,6 @@ package minos.store.request;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +12,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /**
  * The versions or ETags that reads have returned with their values. A write on the condition of
@@ -76,9 +76,9 @@ public final class ValueVersions {
   private static String locate(String locator, RequestResult.Answer answer) {
     try {
       return locator.startsWith("/")
-          ? JSON.readTree(answer.text()).at(locator).asText("")
+          ? JSON.readTree(answer.text()).at(locator).asString("")
           : answer.headers().getOrDefault(locator.toLowerCase(Locale.ROOT), "");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return "";
     }
   }

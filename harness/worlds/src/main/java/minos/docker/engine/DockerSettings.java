@@ -1,6 +1,5 @@
 package minos.docker.engine;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import minos.time.Attempt;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
+import tools.jackson.core.JacksonException;
 
 /**
  * Finds the Docker engine from the Testcontainers and Docker settings. Covers the cases where the
@@ -132,9 +132,9 @@ public record DockerSettings(Map<String, String> environment) {
     Path file = configFolder().resolve("config.json");
     try {
       return Files.exists(file)
-          ? JsonTrees.JSON.readTree(file.toFile()).path("currentContext").asText()
+          ? JsonTrees.JSON.readTree(file.toFile()).path("currentContext").asString("")
           : "";
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return ""; // The Docker client reports the error.
     }
   }

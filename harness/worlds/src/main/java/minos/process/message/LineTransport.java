@@ -1,6 +1,5 @@
 package minos.process.message;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +7,7 @@ import java.io.OutputStream;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Exchanges messages with a program as lines on its standard input and output. */
 final class LineTransport implements MessageTransport {

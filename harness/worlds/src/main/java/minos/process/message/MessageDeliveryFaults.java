@@ -2,7 +2,6 @@ package minos.process.message;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.cluster.Mishap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replays the losses, duplicates and reorderings of messages between nodes. {@link #readFromLogs}
@@ -120,21 +120,21 @@ public final class MessageDeliveryFaults {
     try (BufferedReader lines = Files.newBufferedReader(logs.resolve(MessageLog.FILE))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode event = JSON.readTree(line);
-        String source = event.path("source").asText();
-        String target = event.path("target").asText();
+        String source = event.path("source").asString("");
+        String target = event.path("target").asString("");
         boolean isBetweenNodes =
             nodes.contains(source) && nodes.contains(target) && !source.equals(target);
         if (isBetweenNodes) {
           String link = link(source, target);
-          long id = event.path("id").asLong();
-          long nanos = event.path("time").asLong();
+          long id = event.path("id").asLong(0);
+          long nanos = event.path("time").asLong(0);
           SentMessage message = messages.get(id);
           if (message == null) {
             long sequence = sentCountByLink.merge(link, 1L, Long::sum);
             message = new SentMessage(source, target, sequence, nanos);
             messages.put(id, message);
           }
-          switch (event.path("event").asText()) {
+          switch (event.path("event").asString("")) {
             case "lost" -> message.isLost = true;
             case "arrived" -> {
               message.recordArrival(nanos, newestArrivedByLink.getOrDefault(link, message));

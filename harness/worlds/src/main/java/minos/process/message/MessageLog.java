@@ -2,11 +2,6 @@ package minos.process.message;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +12,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
 
 /** Writes {@code messages.jsonl} on a dedicated thread, with one line per send, arrival or loss. */
 public final class MessageLog implements AutoCloseable {
@@ -27,7 +27,9 @@ public final class MessageLog implements AutoCloseable {
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(30);
 
   private static final ObjectWriter LINE_WRITER =
-      JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+      JSON.writer()
+          .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+          .withRootValueSeparator("");
 
   private static final Optional<Line> END_OF_LOG = Optional.empty();
 
@@ -85,8 +87,8 @@ public final class MessageLog implements AutoCloseable {
 
   private void write() {
     boolean hasTakenAllLines = false;
-    try (JsonGenerator out = JSON.createGenerator(Files.newOutputStream(folder.resolve(FILE)))) {
-      out.setRootValueSeparator(new SerializedString(""));
+    try (JsonGenerator out =
+        LINE_WRITER.createGenerator(Files.newOutputStream(folder.resolve(FILE)))) {
       for (Optional<Line> next = pendingLines.take();
           next.isPresent();
           next = pendingLines.take()) {
@@ -97,8 +99,8 @@ public final class MessageLog implements AutoCloseable {
         }
       }
       hasTakenAllLines = true;
-    } catch (IOException e) {
-      failure = e;
+    } catch (IOException | JacksonIOException e) {
+      failure = e instanceof IOException own ? own : ((JacksonIOException) e).getCause();
       if (!hasTakenAllLines) {
         discardRemainingLines();
       }

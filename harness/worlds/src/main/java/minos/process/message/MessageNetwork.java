@@ -1,6 +1,5 @@
 package minos.process.message;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import minos.link.DelayDistribution;
 import minos.link.FaultyLinks;
 import minos.link.PartitionPacketFilter;
 import minos.time.Time;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The network between programs and their clients, with simulated latency and faults. What happens

@@ -1,10 +1,10 @@
 package minos.process.message;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import minos.cluster.Client;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Interprets a program's messages according to a protocol, such as Maelstrom's. There is one

@@ -1,6 +1,6 @@
 package minos.process.message;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Exchanges messages with a program. */
 interface MessageTransport extends AutoCloseable {

@@ -2,9 +2,6 @@ package minos.process.message;
 
 import static minos.json.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,6 +19,9 @@ import minos.process.ProtocolViolations;
 import minos.process.RunningProgram;
 import minos.process.message.MessageProtocol.Interpretation;
 import minos.time.Time;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A running program that exchanges all its messages through Minos, in a {@link MessageProtocol}.
@@ -128,7 +128,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
             });
         return;
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       // Not JSON: reported below as a violation.
     }
     freeBytes.release(costBytes);
@@ -188,11 +188,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   }
 
   static byte[] toJsonBytes(JsonNode message) {
-    try {
-      return JSON.writeValueAsBytes(message);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot write a JSON tree", e);
-    }
+    return JSON.writeValueAsBytes(message);
   }
 
   private static String excerpt(byte[] message) {

@@ -1,6 +1,5 @@
 package minos.process.relay;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,6 +8,7 @@ import minos.sighting.MarkScanner;
 import minos.sighting.SightingLog;
 import minos.time.Time;
 import minos.time.WallClock;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Logs the messages that servers send each other through the relay. Thread-safe. */
 final class RelayedMessageLog implements AutoCloseable {

@@ -3,7 +3,6 @@ package minos.process.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 @DisplayName("The mishaps of messages")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -77,7 +77,7 @@ class MessageDeliveryFaultsTest {
   private MessageNetwork post(Optional<Latency> latency, MessageLog log) {
     MessageNetwork post = new MessageNetwork(time, NODES, latency, 7, log);
     NODES.forEach(name ->
-        post.register(name, message -> seen.add(name + " " + message.path("text").asText())));
+        post.register(name, message -> seen.add(name + " " + message.path("text").asString())));
     return post;
   }
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 @DisplayName("The network between programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -52,7 +52,7 @@ class MessageNetworkTest {
     logs.add(log);
     MessageNetwork made = new MessageNetwork(time, List.of("n1", "n2"), latency, seed, log);
     for (String name : List.of("n1", "n2", "client")) {
-      made.register(name, message -> seen.add(name + " got " + message.path("text").asText()));
+      made.register(name, message -> seen.add(name + " got " + message.path("text").asString()));
     }
     return made;
   }

@@ -49,7 +49,7 @@ class RelayedMessageNamerTest {
     return Stream.of(sent)
         .map(text -> text.getBytes(StandardCharsets.ISO_8859_1))
         .map(bytes ->
-            names.describe(bytes, bytes.length).map(it -> it.path("type").asText()).orElse(""))
+            names.describe(bytes, bytes.length).map(it -> it.path("type").asString()).orElse(""))
         .toList();
   }
 }

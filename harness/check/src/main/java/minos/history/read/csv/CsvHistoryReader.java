@@ -1,6 +1,5 @@
 package minos.history.read.csv;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +34,7 @@ import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /**
  * Reads CSV histories: a header, then one event per row. With {@code call} and {@code return} time
@@ -263,7 +263,7 @@ public final class CsvHistoryReader {
     }
     try {
       return String.valueOf(JsonOpParser.parseValue(text));
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return text;
     }
   }
@@ -303,7 +303,7 @@ public final class CsvHistoryReader {
     }
     try {
       return JsonOpParser.parseValue(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       if (InputLimits.exceededMessage(e).isPresent()) {
         throw new MalformedFieldException(
             name, "column %s has %s".formatted(name, JsonOpParser.describeError(e)));
@@ -312,8 +312,6 @@ public final class CsvHistoryReader {
           name,
           "column %s is %s, expected valid JSON, or a string that does not begin like JSON"
               .formatted(name, TextExcerpt.of(text)));
-    } catch (IOException e) {
-      throw new IllegalStateException("reading from memory failed", e);
     }
   }
 

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import minos.history.read.json.JsonOpParser;
+import tools.jackson.core.JacksonException;
 
 /** Converts Jepsen's {@code --logging-json} output to the plain log format, line by line. */
 public final class JsonLogConverter extends InputStream {
@@ -64,7 +65,7 @@ public final class JsonLogConverter extends InputStream {
                 entry.get("@timestamp"), entry.get("level"), entry.get("logger_name"), message);
       }
       return json + lineEnding;
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       // The line may have been an event. Emit a malformed event, so that the reader reports it.
       return MALFORMED_EVENT + lineEnding;
     }

@@ -1,10 +1,5 @@
 package minos.history.read.json;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +20,13 @@ import minos.history.read.operation.PorcupinePage;
 import minos.history.read.session.SessionHistoryBuilder;
 import minos.history.read.session.SessionJsonReader;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * Reads JSON files that do not have one event per line: arrays of objects, multi-line objects, or a
@@ -60,7 +62,7 @@ public final class JsonDocumentReader {
     JsonOpParser parser = new JsonOpParser(eventParser);
     ElementReader eventReader =
         json -> {
-          JsonLocation location = json.currentTokenLocation();
+          TokenStreamLocation location = json.currentTokenLocation();
           Op op = eventParser.toOp(parser.parseObject(json));
           problems.addOrReport(location.getLineNr(), location.getColumnNr(), op, assembler);
         };
@@ -128,12 +130,13 @@ public final class JsonDocumentReader {
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
 
     OperationRecordParser recordParser = new OperationRecordParser(names.onlyKeyAndOutcomes());
-    try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
+    try (JsonParser json =
+        JsonOpParser.JSON.createParser(ObjectReadContext.empty(), page.substring(start))) {
       json.nextToken();
       PorcupinePage.records(
               JsonOpParser.parseValue(json), word -> names.operationName(word).orElse(word))
           .forEach(recordParser::add);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new MalformedHistoryException(
           problems.file(),
           line,
@@ -165,8 +168,7 @@ public final class JsonDocumentReader {
    *     there is none
    */
   void read(InputStream in, String containerField) throws IOException, MalformedHistoryException {
-    try (JsonParser json = JsonOpParser.JSON.createParser(in)) {
-      json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+    try (JsonParser json = JsonOpParser.JSON.createParser(ObjectReadContext.empty(), in)) {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
         if (token == JsonToken.START_OBJECT && !containerField.isEmpty()) {
           readContainerField(json, containerField);
@@ -176,17 +178,19 @@ public final class JsonDocumentReader {
           readElement(json);
         }
       }
-    } catch (JsonEOFException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (UnexpectedEndOfInputException e) {
       String message = "the file ends too early; its last event is skipped if it is incomplete";
       problems.reportUnexpectedEof(malformed(e, message), /* hasEvents= */ elementCount > 0);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       problems.report(
           malformed(e, "not JSON: " + JsonOpParser.describeError(e)), MissingEventKind.UNREADABLE);
     }
   }
 
-  private MalformedHistoryException malformed(JsonProcessingException e, String message) {
-    JsonLocation location = e.getLocation();
+  private MalformedHistoryException malformed(JacksonException e, String message) {
+    TokenStreamLocation location = e.getLocation();
     return new MalformedHistoryException(
         problems.file(),
         location == null ? 1 : location.getLineNr(),
@@ -196,7 +200,7 @@ public final class JsonDocumentReader {
 
   private void readContainerField(JsonParser json, String containerField)
       throws IOException, MalformedHistoryException {
-    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
       if (json.nextToken() == JsonToken.START_ARRAY && name.equals(containerField)) {
         readArray(json);
       } else {
@@ -212,8 +216,8 @@ public final class JsonDocumentReader {
   }
 
   private void readElement(JsonParser json) throws IOException, MalformedHistoryException {
-    JsonLocation location = json.currentTokenLocation();
-    int depth = json.getParsingContext().getNestingDepth();
+    TokenStreamLocation location = json.currentTokenLocation();
+    int depth = json.streamReadContext().getNestingDepth();
     boolean isObjectOrArray = json.currentToken().isStructStart();
     try {
       if (!isObjectOrArray) {
@@ -230,7 +234,7 @@ public final class JsonDocumentReader {
       problems.report(
           location.getLineNr(), location.getColumnNr(), String.valueOf(e.getMessage()), lostKind);
       // Skip the rest of the rejected element.
-      while (isObjectOrArray && json.getParsingContext().getNestingDepth() >= depth) {
+      while (isObjectOrArray && json.streamReadContext().getNestingDepth() >= depth) {
         json.nextToken();
       }
     }

@@ -1,9 +1,5 @@
 package minos.history.read.json;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +12,10 @@ import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.event.MissingEventKind;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.LineReader;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /** Reads a history that has one JSON object per line, and tracks the line number for messages. */
 public final class JsonLinesReader implements LineReader.LineConsumer {
@@ -98,18 +98,18 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   /** Whether the error is at the end of the line, which suggests truncation. */
-  private static boolean isErrorAtEndOfLine(JsonProcessingException e, int length) {
-    return e instanceof JsonEOFException
-        || (e instanceof JsonParseException
+  private static boolean isErrorAtEndOfLine(JacksonException e, int length) {
+    return e instanceof UnexpectedEndOfInputException
+        || (e instanceof StreamReadException
             && e.getLocation() != null
             && e.getLocation().getColumnNr() > length - LITERAL_CHARS_MAX);
   }
 
   /** Whether the error is only trailing text after a whole event, such as a comma or Ctrl-Z. */
-  private static boolean hasTrailingText(JsonProcessingException e, byte firstByte) {
+  private static boolean hasTrailingText(JacksonException e, byte firstByte) {
     return firstByte == '{'
-        && e.getProcessor() instanceof JsonParser json
-        && json.getParsingContext().inRoot();
+        && e.processor() instanceof JsonParser json
+        && json.streamReadContext().inRoot();
   }
 
   private void parseSlowly(byte[] bytes, int from, int length, boolean isUnterminated)
@@ -118,7 +118,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       eventParser.hasValueField |= fastParser.hasValueField();
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, /* column= */ 1, op, assembler);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       boolean failsAtEndOfFile = isUnterminated && isErrorAtEndOfLine(e, length);
       if (failsAtEndOfFile && hasTrailingText(e, bytes[from])) {
         // Strip the trailing text, one byte per retry.
@@ -150,7 +150,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   public static void reportInvalidJson(
-      InvalidInputHandler problems, long line, JsonProcessingException e, MissingEventKind lostKind)
+      InvalidInputHandler problems, long line, JacksonException e, MissingEventKind lostKind)
       throws MalformedHistoryException {
     long column = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getColumnNr());
     problems.report(

@@ -1,11 +1,5 @@
 package minos.history.read.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +11,21 @@ import minos.history.read.event.EventFieldsParser.MalformedFieldException;
 import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Parses JSON objects as ops, and reports everything that is not a valid op. */
 public final class JsonOpParser {
   static final JsonFactory JSON =
-      JsonFactory.builder().streamReadConstraints(InputLimits.JSON_CONSTRAINTS).build();
+      JsonFactory.builder()
+          .streamReadConstraints(InputLimits.JSON_CONSTRAINTS)
+          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+          .build();
 
   private final EventFieldsParser eventParser;
   private long errorColumn = 1;
@@ -35,12 +39,12 @@ public final class JsonOpParser {
    *
    * @throws IllegalArgumentException if the line is JSON, but not an op; the message says what was
    *     expected
-   * @throws com.fasterxml.jackson.core.JsonProcessingException if the line is not JSON
+   * @throws tools.jackson.core.JacksonException if the line is not JSON
    */
-  public Op parse(byte[] bytes, int from, int length) throws IOException {
+  public Op parse(byte[] bytes, int from, int length) {
     Map<String, @Nullable Object> fields;
     errorColumn = 1;
-    try (JsonParser json = JSON.createParser(bytes, from, length)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         throw new IllegalArgumentException("expected one JSON object per line");
       }
@@ -65,18 +69,17 @@ public final class JsonOpParser {
   }
 
   /** Describes a JSON error, without Jackson's advice for programmers. */
-  public static String describeError(JsonProcessingException e) {
+  public static String describeError(JacksonException e) {
     String firstLine = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
     String advicePattern = "(: enable | \\(start marker at ).*";
     return InputLimits.exceededMessage(e)
         .orElseGet(() -> TextExcerpt.of(firstLine.replaceFirst(advicePattern, "")));
   }
 
-  private static long columnOf(String field, byte[] bytes, int from, int length)
-      throws IOException {
-    try (JsonParser json = JSON.createParser(bytes, from, length)) {
+  private static long columnOf(String field, byte[] bytes, int from, int length) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       json.nextToken();
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      for (String name = json.nextName(); name != null; name = json.nextName()) {
         json.nextToken();
         if (name.equals(field)) {
           return json.currentTokenLocation().getColumnNr();
@@ -88,9 +91,9 @@ public final class JsonOpParser {
   }
 
   /** Parses the fields of an object; its opening bracket is the current token. */
-  Map<String, @Nullable Object> parseObject(JsonParser json) throws IOException {
+  Map<String, @Nullable Object> parseObject(JsonParser json) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
       json.nextToken();
       int sizeBefore = fields.size();
       fields.put(name, parseValue(json));
@@ -106,28 +109,27 @@ public final class JsonOpParser {
   /**
    * Parses any JSON value.
    *
-   * @throws com.fasterxml.jackson.core.JsonProcessingException unless the string is exactly one
-   *     JSON value
+   * @throws tools.jackson.core.JacksonException unless the string is exactly one JSON value
    */
-  public static @Nullable Object parseValue(String text) throws IOException {
-    try (JsonParser json = JSON.createParser(text)) {
+  public static @Nullable Object parseValue(String text) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();
       Object value = parseValue(json);
       if (json.nextToken() != null) {
-        throw new JsonParseException(json, "more than one value");
+        throw new StreamReadException(json, "more than one value");
       }
       return value;
     }
   }
 
-  static @Nullable Object parseValue(JsonParser json) throws IOException {
+  static @Nullable Object parseValue(JsonParser json) {
     return switch (json.currentToken()) {
       case VALUE_NULL -> null;
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
-      case VALUE_STRING -> json.getText();
+      case VALUE_STRING -> json.getString();
       case VALUE_NUMBER_INT -> json.getNumberValue();
-      case VALUE_NUMBER_FLOAT -> JsonValueNormalizer.parseNumber(json.getText());
+      case VALUE_NUMBER_FLOAT -> JsonValueNormalizer.parseNumber(json.getString());
       case START_ARRAY -> {
         List<@Nullable Object> list = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -137,7 +139,7 @@ public final class JsonOpParser {
       }
       case START_OBJECT -> {
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
           json.nextToken();
           map.put(name, parseValue(json));
         }

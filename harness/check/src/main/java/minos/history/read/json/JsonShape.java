@@ -1,17 +1,18 @@
 package minos.history.read.json;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import minos.history.format.FieldNames;
 import minos.history.read.operation.PorcupineEvents;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * The layout of a history in a JSON file, detected from its first bytes.
@@ -55,7 +56,7 @@ public record JsonShape(Kind kind, String containerField) {
     long firstObjectLine = 1;
     boolean startsWithArray = false;
     boolean isFirstObjectOnOneLine;
-    try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(ObjectReadContext.empty(), firstBytes)) {
       JsonToken first = json.nextToken();
       startsWithArray = first == JsonToken.START_ARRAY;
       if (startsWithArray) {
@@ -65,9 +66,9 @@ public record JsonShape(Kind kind, String containerField) {
         return NONE;
       }
       firstObjectLine = json.currentTokenLocation().getLineNr();
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      for (String name = json.nextName(); name != null; name = json.nextName()) {
         fields.add(name);
-        int depth = json.getParsingContext().getNestingDepth();
+        int depth = json.streamReadContext().getNestingDepth();
         boolean hasArray = json.nextToken() == JsonToken.START_ARRAY;
         if (hasArray && possibleContainers.contains(name)) {
           JsonShape arrayShape = ofArray(json, name, names);
@@ -75,7 +76,7 @@ public record JsonShape(Kind kind, String containerField) {
             return arrayShape;
           }
           // Skip the rest of the array.
-          while (json.getParsingContext().getNestingDepth() > depth) {
+          while (json.streamReadContext().getNestingDepth() > depth) {
             json.nextToken();
           }
         } else {
@@ -83,13 +84,15 @@ public record JsonShape(Kind kind, String containerField) {
         }
       }
       isFirstObjectOnOneLine = json.currentTokenLocation().getLineNr() == firstObjectLine;
-    } catch (JsonEOFException e) {
+    } catch (UnexpectedEndOfInputException e) {
       // The first object is longer than the given bytes, or the file ends within it.
       isFirstObjectOnOneLine =
           e.getLocation() == null || e.getLocation().getLineNr() <= firstObjectLine;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      return LINES;
+    } catch (JacksonException e) {
       // Only guess the shape here; the chosen reader reports the syntax error later.
-      JsonLocation errorLocation = e.getLocation();
+      TokenStreamLocation errorLocation = e.getLocation();
       // If a one-line object is not closed, the parser fails at the start of the next line.
       boolean failsAtNextLine =
           errorLocation != null
@@ -100,8 +103,6 @@ public record JsonShape(Kind kind, String containerField) {
       return isFirstObjectOnOneLine && !startsWithArray
           ? LINES
           : new JsonShape(Kind.EVENTS, NO_CONTAINER);
-    } catch (IOException e) {
-      return LINES;
     }
     Kind kind = isFirstObjectOnOneLine ? Kind.LINES : Kind.EVENTS;
     return new JsonShape(areOfOperations(fields, names) ? Kind.OPERATIONS : kind, NO_CONTAINER);
@@ -111,7 +112,7 @@ public record JsonShape(Kind kind, String containerField) {
    * Whether the first object is an event or operation, rather than a wrapper around the history.
    */
   private static boolean startsWithEvent(byte[] firstBytes, FieldNames names) {
-    try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
+    try (JsonParser json = JsonOpParser.JSON.createParser(ObjectReadContext.empty(), firstBytes)) {
       Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
       Map<String, String> standardFieldByName = names.resolveFields(fields);
       long eventFieldCount =
@@ -120,14 +121,13 @@ public record JsonShape(Kind kind, String containerField) {
               .filter(field -> "process".equals(field) || "f".equals(field) || "type".equals(field))
               .count();
       return eventFieldCount >= 2;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       return false;
     }
   }
 
   /** The shape of the array at the current token. */
-  private static JsonShape ofArray(JsonParser json, String containerField, FieldNames names)
-      throws IOException {
+  private static JsonShape ofArray(JsonParser json, String containerField, FieldNames names) {
     JsonToken first = json.nextToken();
     if (first == JsonToken.START_ARRAY) {
       return json.nextToken() == JsonToken.START_OBJECT
@@ -142,15 +142,15 @@ public record JsonShape(Kind kind, String containerField) {
   }
 
   /** Reads the field names of the object whose opening brace is the current token. */
-  private static Set<String> readNames(JsonParser json) throws IOException {
+  private static Set<String> readNames(JsonParser json) {
     Set<String> fields = new HashSet<>();
     try {
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      for (String name = json.nextName(); name != null; name = json.nextName()) {
         fields.add(name);
         json.nextToken();
         json.skipChildren();
       }
-    } catch (JsonEOFException e) {
+    } catch (UnexpectedEndOfInputException e) {
       // The fields so far are enough.
     }
     return fields;

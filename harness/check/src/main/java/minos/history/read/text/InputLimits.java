@@ -1,10 +1,10 @@
 package minos.history.read.text;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.util.Optional;
 import minos.history.JsonValueNormalizer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /**
  * Size limits, far above any real history. Without them, a file that is not a history could exhaust
@@ -32,7 +32,7 @@ public final class InputLimits {
   }
 
   /** Names the limit that the JSON exceeds; empty for any other error. */
-  public static Optional<String> exceededMessage(JsonProcessingException e) {
+  public static Optional<String> exceededMessage(JacksonException e) {
     if (!(e instanceof StreamConstraintsException)) {
       return Optional.empty();
     }

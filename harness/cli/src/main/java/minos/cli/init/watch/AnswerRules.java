@@ -4,7 +4,6 @@ import static minos.cli.init.project.DescriptionText.OPEN_QUESTION_PREFIX;
 import static minos.cli.init.project.DescriptionText.quoted;
 import static minos.cli.init.watch.RequestProbe.PROBE_VALUE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import minos.json.JsonTrees;
 import minos.store.request.RequestResult.Answer;
 import minos.store.request.TextTemplate;
 import minos.text.Base64Text;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Infers the rules that classify a request's responses (ok, fail, absent) from the responses to
@@ -96,7 +96,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     boolean hasEmptyValue =
         isSuccess(absentAnswer)
             && statusFlags(absentAnswer).containsAll(successFlags)
-            && (value.isNull() || (value.isTextual() && value.asText().isBlank()));
+            && (value.isNull() || (value.isString() && value.asString("").isBlank()));
     // An empty value needs no rule, since Minos reads it as "absent" anyway.
     if (!hasEmptyValue && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
       String rule =
@@ -378,7 +378,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   /** The JSON pointer to the first of these values, followed by the suffix of that value. */
   static Optional<String> pointerTo(JsonNode node, Map<String, String> suffixByValue) {
     if (node.isValueNode()) {
-      return Optional.ofNullable(suffixByValue.get(node.asText().strip()));
+      return Optional.ofNullable(suffixByValue.get(node.asString("").strip()));
     }
     Map<String, JsonNode> children = new LinkedHashMap<>();
     // A JSON pointer escapes "/" as "~1".
