@@ -93,7 +93,7 @@ public record CheckerChoice(
       Checker checker = fastestChecker(Linearizability.ofRecorded(resolveModel(assumed)), columns);
       choices.add(new ChosenChecker(checker, assumed, checker.name()));
     }
-    return choices;
+    return List.copyOf(choices);
   }
 
   /**

@@ -88,7 +88,7 @@ public final class KeywordFilter implements Predicate<String> {
               .max(Comparator.comparingInt(String::length))
               .orElse(""));
     }
-    return words;
+    return List.copyOf(words);
   }
 
   private static int pairIndex(char first, char second) {

@@ -3,6 +3,7 @@ package minos.run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -146,7 +147,7 @@ public record OptionType<T>(
       }
       counts.put(role, Integer.valueOf(roleAndCount[1]));
     }
-    return counts;
+    return Collections.unmodifiableMap(counts);
   }
 
   private static Map<String, String> parsePairs(String text) {

@@ -1,5 +1,6 @@
 package minos.shrink;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -122,7 +123,7 @@ public record FailureReproducer(
           .run(detectors, shouldAbort)
           .ifPresent(
               result -> result.detectors().forEach(it -> found.put(it, result.findingsOf(it))));
-      return found;
+      return Collections.unmodifiableMap(found);
     } catch (ClusterFailed | RuntimeException e) {
       // An aborted run proves nothing: a reduced schedule may make calls that no real client would.
       return Map.of();

@@ -212,7 +212,7 @@ final class ReductionsToContradiction {
       // A step is [f, key, value].
       keys.add(step instanceof List<?> parts && parts.size() == 3 ? parts.get(1) : op.f());
     }
-    return keys;
+    return Collections.unmodifiableSet(keys);
   }
 
   /**

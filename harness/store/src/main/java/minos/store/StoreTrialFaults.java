@@ -2,6 +2,7 @@ package minos.store;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,7 @@ record StoreTrialFaults(
       wanted.add(Capability.PARTITION);
     }
     wanted.removeAll(missing.keySet());
-    return wanted;
+    return Collections.unmodifiableSet(wanted);
   }
 
   /** Returns whether the store served again after each fault. */

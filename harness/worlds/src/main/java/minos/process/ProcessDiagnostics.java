@@ -95,7 +95,7 @@ final class ProcessDiagnostics {
       return List.of(ServerExit.fromMessage(diagnosis));
     }
     exits.set(0, exits.getFirst().withMessage(diagnosis));
-    return exits;
+    return List.copyOf(exits);
   }
 
   String dumpStacks(ProcessTree program) throws FaultNotInjected {

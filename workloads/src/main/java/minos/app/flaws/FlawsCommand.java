@@ -75,7 +75,7 @@ public final class FlawsCommand implements Callable<Integer> {
                   () -> new BadArguments(ClosestMatch.unknownMessage("flaw", id, knownIds)))
               .card());
     }
-    return selectedCards;
+    return List.copyOf(selectedCards);
   }
 
   /**

@@ -110,24 +110,26 @@ class InitCommandTest {
       HTTPServer(("127.0.0.1", config["port"]), Handler).serve_forever()
       """;
 
-  private static final String SEALED_START =
-      """
-      set -e
-      mkdir h a b
-      echo '{"port": %1$d}' >h/kv.json
-      python3 kv.py h &
-      until curl -s -XPOST localhost:%1$d/set/enabled/yes; do sleep 0.1; done
-      common='"helper": "http://localhost:%1$d", "format": "{level}"'
-      echo '{"port": %2$d, "data": "db/one", '$common'}' >a/kv.json
-      echo '{"port": %3$d, "data": "db/two", '$common', "leader": "http://localhost:%2$d"}' >b/kv.json
-      python3 kv.py a &
-      python3 kv.py b &
-      for port in %2$d %3$d; do until curl -s localhost:$port/get/up; do sleep 0.1; done; done
-      curl -s -XPOST localhost:%2$d/init/now | cut -d'"' -f4 >token
-      for port in %2$d %3$d; do curl -s -XPOST localhost:$port/unseal/$(cat token); done
-      curl -s -H "Token: $(cat token)" localhost:%3$d/get/up
-      python3 -c 'from urllib.request import *; urlopen("http://localhost:%1$d/get/enabled"); open("mine", "w")'
-      """;
+  private static String sealedStart(int helper, int first, int second) {
+    return """
+    set -e
+    mkdir h a b
+    echo '{"port": %1$d}' >h/kv.json
+    python3 kv.py h &
+    until curl -s -XPOST localhost:%1$d/set/enabled/yes; do sleep 0.1; done
+    common='"helper": "http://localhost:%1$d", "format": "{level}"'
+    echo '{"port": %2$d, "data": "db/one", '$common'}' >a/kv.json
+    echo '{"port": %3$d, "data": "db/two", '$common', "leader": "http://localhost:%2$d"}' >b/kv.json
+    python3 kv.py a &
+    python3 kv.py b &
+    for port in %2$d %3$d; do until curl -s localhost:$port/get/up; do sleep 0.1; done; done
+    curl -s -XPOST localhost:%2$d/init/now | cut -d'"' -f4 >token
+    for port in %2$d %3$d; do curl -s -XPOST localhost:$port/unseal/$(cat token); done
+    curl -s -H "Token: $(cat token)" localhost:%3$d/get/up
+    python3 -c 'from urllib.request import *; urlopen("http://localhost:%1$d/get/enabled"); open("mine", "w")'
+    """
+        .formatted(helper, first, second);
+  }
 
   @TempDir private Path folder = Path.of(".");
 
@@ -318,7 +320,7 @@ class InitCommandTest {
     assumeTrue(LocalProgram.find("curl").isPresent() && ProgramRecorder.canWatch(""));
     write("kv.py", SEALED_SERVER);
     int first = freePort();
-    write("start.sh", SEALED_START.formatted(freePort(), first, freePort()));
+    write("start.sh", sealedStart(freePort(), first, freePort()));
     String curl = "curl -H \"Token: $(cat token)\" localhost:" + first;
 
     int code =

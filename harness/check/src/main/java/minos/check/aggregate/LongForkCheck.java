@@ -131,7 +131,7 @@ final class LongForkCheck {
       boolean isRead = String.valueOf(step.get(0)).startsWith("r");
       steps.add(new Step(isRead, /* key= */ step.get(1), /* value= */ step.get(2)));
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   private void checkReads() {

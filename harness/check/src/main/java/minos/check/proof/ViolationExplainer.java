@@ -92,7 +92,7 @@ public final class ViolationExplainer {
         lines.add(describePrefix(prefix, operations, isFirstPrefix));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /**

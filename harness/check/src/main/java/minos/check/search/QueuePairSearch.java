@@ -165,7 +165,7 @@ public final class QueuePairSearch {
         }
       }
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** Of the enqueues of this value that can be next, the one that returns first. */

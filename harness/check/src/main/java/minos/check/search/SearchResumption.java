@@ -54,7 +54,7 @@ record SearchResumption(SearchMoves moves) {
         configurations.addAll(linearizedCopies);
       }
     }
-    return configurations;
+    return List.copyOf(configurations);
   }
 
   /** Returns the state from which a later search can continue. */

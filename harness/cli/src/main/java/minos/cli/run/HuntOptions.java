@@ -170,7 +170,7 @@ final class HuntOptions {
         FaultOptions.faultsOfSchedule(
             options.faultTiming(), /* userChoseFaults= */ !faults.isEmpty());
     if (!faults.isEmpty()) {
-      return faults;
+      return List.copyOf(faults);
     }
     if (!scheduleFaults.isEmpty()) {
       return List.of(String.join(",", scheduleFaults));

@@ -177,6 +177,6 @@ final class KubernetesJobOptions {
     }
     List<String> arguments = new ArrayList<>();
     option.originalStringValues().forEach(value -> arguments.addAll(List.of(name, value)));
-    return arguments;
+    return List.copyOf(arguments);
   }
 }

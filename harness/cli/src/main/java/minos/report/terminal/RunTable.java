@@ -41,7 +41,7 @@ public final class RunTable {
       String line = truncateReason(lines.get(rowIndex), rows.get(rowIndex), columns);
       lines.set(rowIndex, colourVerdict(line, runs.get(i), paint));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The summary as one line of JSON. */

@@ -294,6 +294,6 @@ public final class TerminalReport {
     List<String> lines = new ArrayList<>(List.of("what happened"));
     TextTable.formatRows(rows).forEach(line -> lines.add(INDENT + line.stripTrailing()));
     story.omissionNote().ifPresent(lines::add);
-    return lines;
+    return List.copyOf(lines);
   }
 }

@@ -66,7 +66,7 @@ final class DataLossLimit {
       }
     }
     if (!chosen.isEmpty()) {
-      return chosen;
+      return List.copyOf(chosen);
     }
     List<String> sameRoleNodes = roles.get().roleOf(requested.getFirst()).nodes();
     return reservedNodes.stream().filter(sameRoleNodes::contains).limit(1).toList();

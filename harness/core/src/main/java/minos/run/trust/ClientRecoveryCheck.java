@@ -176,7 +176,7 @@ public record ClientRecoveryCheck(
               .formatted(node, describeTimeLimit()));
     }
     recovery.lastLeaderChange().map(ClientRecoveryCheck::describe).ifPresent(reasons::add);
-    return reasons;
+    return List.copyOf(reasons);
   }
 
   private String describeTimeLimit() {

@@ -103,7 +103,7 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
       }
       services.add(service);
     }
-    return services;
+    return List.copyOf(services);
   }
 
   /**
@@ -153,7 +153,7 @@ record ComposeSelectionParser(Optional<ComposeFile> composeFile, List<String> pr
               "not applied: " + String.join(", ", ignored),
               "put what the store needs into its image or command"));
     }
-    return entries;
+    return List.copyOf(entries);
   }
 
   private static NotTested notTested(String subject, String why, String advice) {

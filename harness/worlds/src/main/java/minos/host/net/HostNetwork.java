@@ -415,7 +415,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       List<String> lines = new ArrayList<>();
       lines.add(
           "healed and restored %d times, each for %d ms"
-              .formatted(healCount, TimeUnit.NANOSECONDS.toMillis(Grudge.FLAP_NANOS)));
+              .formatted(healCount, Duration.ofNanos(Grudge.FLAP_NANOS).toMillis()));
       if (!failures.isEmpty()) {
         lines.add(failures.size() + " changes failed: " + failures.getFirst());
       }

@@ -184,7 +184,7 @@ final class HostPacketFaults {
               PacketFaultScripts.roundTrips(strengths.keySet()),
               peer -> strengths.getOrDefault(peer, 0L)));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<String> describeCounters(Host node, String output) {

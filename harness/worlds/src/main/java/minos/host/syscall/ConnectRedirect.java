@@ -32,18 +32,18 @@ final class ConnectRedirect {
   static boolean tryRedirect(
       CallListener.Call call, Function<InetSocketAddress, OptionalInt> portMapping)
       throws IOException {
-    ByteBuffer address = readAddress(call);
+    byte[] address = readAddress(call);
     OptionalInt newPort = decode(address).map(portMapping).orElse(OptionalInt.empty());
     if (newPort.isEmpty()) {
       return false;
     }
-    address.order(ByteOrder.BIG_ENDIAN).putChar(PORT_OFFSET, (char) newPort.getAsInt());
+    ByteBuffer.wrap(address).putChar(PORT_OFFSET, (char) newPort.getAsInt());
     return call.withOwnDescriptor(
             socket -> {
               if (!isStreamSocket(socket)) {
                 return false;
               }
-              int result = Libc.connect(socket, address.array(), addressLength(call));
+              int result = Libc.connect(socket, address, addressLength(call));
               call.completeWith(result == 0 ? 0 : Native.getLastError());
               return true;
             })
@@ -56,26 +56,27 @@ final class ConnectRedirect {
   }
 
   /** The call is connect(socket, address, length). */
-  private static ByteBuffer readAddress(CallListener.Call call) throws IOException {
+  private static byte[] readAddress(CallListener.Call call) throws IOException {
     byte[] address = call.readMemory(/* argIndex= */ 1, addressLength(call));
-    return ByteBuffer.wrap(Arrays.copyOf(address, ADDRESS_BYTES_MAX));
+    return Arrays.copyOf(address, ADDRESS_BYTES_MAX);
   }
 
   private static int addressLength(CallListener.Call call) {
-    return Math.clamp((int) call.argument(2), 0, ADDRESS_BYTES_MAX);
+    int length = (int) call.argument(2); // The upper half of its register is undefined.
+    return Math.clamp(length, 0, ADDRESS_BYTES_MAX);
   }
 
-  private static Optional<InetSocketAddress> decode(ByteBuffer address) throws IOException {
-    int family = address.order(ByteOrder.nativeOrder()).getShort(0);
+  private static Optional<InetSocketAddress> decode(byte[] address) throws IOException {
+    int family = ByteBuffer.wrap(address).order(ByteOrder.nativeOrder()).getShort(0);
     if (family != AF_INET && family != AF_INET6) {
       return Optional.empty();
     }
     // An IPv4-mapped IPv6 address, as Java uses it, becomes a plain IPv4 address here.
     byte[] host =
         family == AF_INET
-            ? Arrays.copyOfRange(address.array(), 4, 8) // sin_addr
-            : Arrays.copyOfRange(address.array(), 8, 24); // sin6_addr
-    int port = address.order(ByteOrder.BIG_ENDIAN).getChar(PORT_OFFSET);
+            ? Arrays.copyOfRange(address, 4, 8) // sin_addr
+            : Arrays.copyOfRange(address, 8, 24); // sin6_addr
+    int port = ByteBuffer.wrap(address).getChar(PORT_OFFSET);
     return Optional.of(new InetSocketAddress(InetAddress.getByAddress(host), port));
   }
 

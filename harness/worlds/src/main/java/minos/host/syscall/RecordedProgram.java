@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -135,7 +134,8 @@ public final class RecordedProgram {
 
   /** This program, and those that its process ran before it, the latest first. */
   public List<RecordedProgram> execChain() {
-    return Stream.iterate(this, Objects::nonNull, it -> it.replaced.orElse(null)).toList();
+    return Stream.concat(Stream.of(this), replaced.stream().flatMap(it -> it.execChain().stream()))
+        .toList();
   }
 
   /** Whether this is the other program, or was started by it, perhaps through further programs. */

@@ -88,7 +88,7 @@ final class SocketDescriptors {
     List<Descriptor> descriptors = new ArrayList<>();
     try (DirectoryStream<Path> links = Files.newDirectoryStream(procFolder.resolve(pid + "/fd"))) {
       links.forEach(link -> descriptors.add(new Descriptor(pid, link)));
-      return descriptors;
+      return List.copyOf(descriptors);
     } catch (IOException | DirectoryIteratorException e) {
       return List.of(); // The process has exited.
     }

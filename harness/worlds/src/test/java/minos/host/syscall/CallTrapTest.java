@@ -151,7 +151,9 @@ class CallTrapTest {
   private static SeenPoints pointsSeenTwice(ErrorPathCounts counts, String... kinds) {
     SeenPoints points = new SeenPoints(/* canFailSyncs= */ true);
     points.beginLoad(counts);
-    Stream.concat(Stream.of(kinds), Stream.of(kinds)).forEach(points::add);
+    for (int round = 0; round < 2; round++) {
+      Stream.of(kinds).forEach(points::add);
+    }
     return points;
   }
 

@@ -49,7 +49,7 @@ final class CsvRowReader {
     do {
       row.add(readCell());
     } while (consumeSeparator());
-    return row;
+    return List.copyOf(row);
   }
 
   /** Whether the file ended after the last row, without a newline. */

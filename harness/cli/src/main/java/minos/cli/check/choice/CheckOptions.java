@@ -269,7 +269,7 @@ public final class CheckOptions {
               assumed,
               consistency.adjectiveIfValid()));
     }
-    return choices;
+    return List.copyOf(choices);
   }
 
   private List<AssumedModel> assumedModels(Columns columns, Optional<String> runModel)
