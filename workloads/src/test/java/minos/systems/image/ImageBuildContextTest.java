@@ -75,7 +75,7 @@ class ImageBuildContextTest {
     try (JarFile jar = new JarFile(folder.resolve("minos-node.jar").toFile())) {
       assertNotNull(jar.getEntry("minos/node/NodeMain.class"));
       assertNotNull(jar.getEntry("minos/disk/Disk.class"));
-      assertNotNull(jar.getEntry("tools/jackson/core/JsonFactory.class"));
+      assertNotNull(jar.getEntry("tools/jackson/core/json/JsonFactory.class"));
     }
   }
 
