@@ -15,4 +15,7 @@ dependencies {
 
 java { toolchain { languageVersion = JavaLanguageVersion.of(25) } }
 
-tasks.test { useJUnitPlatform() }
+tasks.test {
+  useJUnitPlatform()
+  jvmArgs("--enable-native-access=ALL-UNNAMED")
+}
