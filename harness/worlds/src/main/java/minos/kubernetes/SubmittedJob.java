@@ -22,6 +22,7 @@ import minos.local.LocalProgram;
 import minos.time.Polling;
 import minos.time.RealTime;
 import minos.time.Time;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -110,7 +111,7 @@ public final class SubmittedJob {
         Runtime.getRuntime().removeShutdownHook(onExit);
         return shards;
       }
-    } catch (FaultNotInjected | IOException e) {
+    } catch (FaultNotInjected | IOException | JacksonException e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
   }

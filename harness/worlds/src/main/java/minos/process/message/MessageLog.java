@@ -12,8 +12,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
@@ -99,8 +99,8 @@ public final class MessageLog implements AutoCloseable {
         }
       }
       hasTakenAllLines = true;
-    } catch (IOException | JacksonIOException e) {
-      failure = e instanceof IOException own ? own : ((JacksonIOException) e).getCause();
+    } catch (IOException | JacksonException e) {
+      failure = e instanceof IOException own ? own : new IOException(e.getMessage(), e);
       if (!hasTakenAllLines) {
         discardRemainingLines();
       }

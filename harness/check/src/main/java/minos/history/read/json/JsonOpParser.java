@@ -24,7 +24,7 @@ public final class JsonOpParser {
   static final JsonFactory JSON =
       JsonFactory.builder()
           .streamReadConstraints(InputLimits.JSON_CONSTRAINTS)
-          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+          .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // The caller owns the stream.
           .build();
 
   private final EventFieldsParser eventParser;
