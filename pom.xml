@@ -260,18 +260,6 @@
         <version>${jna.version}</version>
       </dependency>
       <dependency>
-        <groupId>tools.jackson.dataformat</groupId>
-        <artifactId>jackson-dataformat-yaml</artifactId>
-        <version>${jackson.version}</version>
-        <exclusions>
-          <!-- The version that Jackson names fails on an emoji at the end of its buffer. -->
-          <exclusion>
-            <groupId>org.snakeyaml</groupId>
-            <artifactId>snakeyaml-engine</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml.version}</version>

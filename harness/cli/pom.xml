@@ -53,6 +53,11 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Stands for the logging back end of a user's project. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

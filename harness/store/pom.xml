@@ -47,10 +47,6 @@
     </dependency>
     <dependency>
       <!-- For minos.yaml alone, which names the line of each mistake. -->
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>

@@ -202,7 +202,7 @@ class ArchitectureTest {
         .resideOutsideOfPackage("minos.yaml")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("tools.jackson.dataformat.yaml..")
+        .resideInAnyPackage("org.snakeyaml..")
         .because("YAML is for people, and people want to be told the line")
         .check(code);
   }

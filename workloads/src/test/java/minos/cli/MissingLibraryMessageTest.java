@@ -54,8 +54,7 @@ class MissingLibraryMessageTest {
   @Test
   void a_suite_names_the_dependency_to_add() throws Exception {
     assertEquals(
-        new Result(
-            ExitCode.FAILED, "minos: YAML files need jackson-dataformat-yaml" + TO_DO + "\n"),
+        new Result(ExitCode.FAILED, "minos: YAML files need snakeyaml-engine" + TO_DO + "\n"),
         run("yaml", "suite", "suites/smoke.yaml", "--list"));
   }
 

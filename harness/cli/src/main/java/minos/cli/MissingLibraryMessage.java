@@ -13,8 +13,7 @@ public final class MissingLibraryMessage {
       Map.of(
           "org/testcontainers/", "containers need Testcontainers",
           "com/github/dockerjava/", "containers need Testcontainers",
-          "tools/jackson/dataformat/yaml/", "YAML files need jackson-dataformat-yaml",
-          "org/snakeyaml/", "YAML files need jackson-dataformat-yaml");
+          "org/snakeyaml/", "YAML files need snakeyaml-engine");
 
   private MissingLibraryMessage() {}
 

@@ -1,28 +1,30 @@
 package minos.yaml;
 
-import java.io.Reader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.io.IOContext;
-import tools.jackson.dataformat.yaml.YAMLFactory;
-import tools.jackson.dataformat.yaml.YAMLParser;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ScannerException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /** Parses a YAML document into a tree of nodes with line numbers; does not support tags. */
 public final class YamlParser {
-  private static final YAMLFactory FACTORY = new ScalarAnchorFactory();
+  private static final LoadSettings SETTINGS = LoadSettings.builder().build();
+  private static final List<String> NULLS = List.of("", "~", "null", "Null", "NULL");
 
   /**
    * The parser's limit on the characters in a file. Nested aliases multiply, so the limit also
@@ -30,15 +32,14 @@ public final class YamlParser {
    */
   private static final long CHARACTERS_MAX = 3L << 20;
 
+  /** Each level takes room on the stack. */
+  private static final int DEPTH_MAX = 500;
+
   /** What each key or value adds to {@link #expandedSize} besides its text, such as ", ". */
   private static final int SEPARATOR_CHARACTERS = 2;
 
-  /** Matches a position in the parser's error message. The last match locates the error. */
-  private static final Pattern ERROR_POSITION =
-      Pattern.compile("(?m)^ in .*?, line (\\d+), column");
-
   private final String file;
-  private final JsonParser parser;
+  private final Parser parser;
 
   /** A third-party file may have aliases, and its values are not trimmed. */
   private final boolean isThirdPartyFile;
@@ -48,11 +49,14 @@ public final class YamlParser {
   /** The number of characters read so far, with aliases expanded. */
   private long expandedSize;
 
+  /** That of the latest event. */
+  private int line = 1;
+
   private record AnchoredNode(YamlNode node, long expandedSize) {}
 
-  private YamlParser(String file, JsonParser parser, boolean isThirdPartyFile) {
+  private YamlParser(String file, String text, boolean isThirdPartyFile) {
     this.file = file;
-    this.parser = parser;
+    this.parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text));
     this.isThirdPartyFile = isThirdPartyFile;
   }
 
@@ -75,72 +79,82 @@ public final class YamlParser {
 
   private static YamlNode read(
       String file, String text, String emptyFileHint, boolean isThirdPartyFile) {
-    try (YAMLParser parser =
-        (YAMLParser) FACTORY.createParser(ObjectReadContext.empty(), new StringReader(text))) {
-      YamlParser yaml = new YamlParser(file, parser, isThirdPartyFile);
-      if (parser.nextToken() == null) {
-        throw new MalformedYamlException(
-            file, /* line= */ 1, "the file is empty; " + emptyFileHint);
-      }
-      YamlNode root = yaml.parseNode();
-      if (parser.nextToken() != null) {
-        throw yaml.malformed("a second document begins here; keep one per file");
-      }
-      return root;
-    } catch (JacksonException e) {
-      throw syntaxError(file, text, e);
+    YamlParser yaml = new YamlParser(file, text, isThirdPartyFile);
+    try {
+      return yaml.parseOnlyDocument(emptyFileHint);
+    } catch (YamlEngineException e) {
+      throw yaml.syntaxError(text, e);
     }
   }
 
-  private static MalformedYamlException syntaxError(String file, String text, JacksonException e) {
-    Matcher positions = ERROR_POSITION.matcher(e.getOriginalMessage());
-    int lineInMessage = 0;
-    while (positions.find()) {
-      lineInMessage = Integer.parseInt(positions.group(1));
+  private YamlNode parseOnlyDocument(String emptyFileHint) {
+    parser.next(); // The start of the stream.
+    if (!skip(Event.ID.DocumentStart)) {
+      throw malformed("the file is empty; " + emptyFileHint);
+    }
+    YamlNode root = parseNode(/* depth= */ 0);
+    parser.next(); // The end of the document.
+    if (skip(Event.ID.DocumentStart)) {
+      line = lineOf(parser.peekEvent().getStartMark());
+      throw malformed("a second document begins here; keep one per file");
+    }
+    return root;
+  }
+
+  private MalformedYamlException syntaxError(String text, YamlEngineException e) {
+    String problem = String.valueOf(e.getMessage());
+    if (e instanceof MarkedYamlEngineException marked) {
+      line = lineOf(marked.getProblemMark());
+      if (marked instanceof ScannerException) {
+        // A missing colon or quote is noticed only in a later line.
+        line = lineOf(marked.getContextMark());
+      }
+      problem = marked.getProblem();
     }
     boolean isIndentedWithTab =
-        lineInMessage > 0
-            && text.lines().skip(lineInMessage - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
-    if (isIndentedWithTab) {
-      return new MalformedYamlException(
-          file, lineInMessage, "invalid YAML: this line is indented with a tab; use spaces");
-    }
-    int tokenLine = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
-    String problem = e.getOriginalMessage().lines().findFirst().orElse("").strip();
-    return new MalformedYamlException(file, tokenLine, "invalid YAML: " + problem);
+        text.lines().skip(line - 1L).limit(1).anyMatch(it -> it.matches(" *\t.*"));
+    return malformed(
+        "invalid YAML: "
+            + (isIndentedWithTab
+                ? "this line is indented with a tab; use spaces"
+                : problem.lines().findFirst().orElse("").strip()));
   }
 
-  private YamlNode parseNode() {
-    Object anchor = parser.getObjectId();
+  private YamlNode parseNode(int depth) {
+    NodeEvent event = (NodeEvent) next();
+    if (depth > DEPTH_MAX) {
+      throw malformed("more than %d nested lists and mappings, the limit".formatted(DEPTH_MAX));
+    }
     long sizeBefore = expandedSize;
     expandedSize += SEPARATOR_CHARACTERS;
-    YamlNode node = parseContent();
-    if (anchor != null) {
-      anchors.put(anchor.toString(), new AnchoredNode(node, expandedSize - sizeBefore));
+    if (event instanceof AliasEvent alias) {
+      return resolveAlias(alias.getAlias().getValue());
     }
+    YamlNode node =
+        switch (event) {
+          case ScalarEvent scalar -> parseScalar(scalar);
+          case MappingStartEvent _ -> new YamlNode.Mapping(line, parseMapping(depth + 1));
+          default -> new YamlNode.Sequence(line, parseElements(depth + 1));
+        };
+    event
+        .getAnchor()
+        .ifPresent(
+            it -> anchors.put(it.getValue(), new AnchoredNode(node, expandedSize - sizeBefore)));
     return node;
   }
 
-  private YamlNode parseContent() {
-    int line = line();
-    return switch (parser.currentToken()) {
-      case START_OBJECT -> new YamlNode.Mapping(line, parseMapping());
-      case START_ARRAY -> new YamlNode.Sequence(line, parseElements());
-      case VALUE_NULL -> new YamlNode.Scalar(line, "", /* isNull= */ true);
-      case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
-          parseScalar(line);
-      case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE ->
-          throw malformed("expected a string, a list or a mapping; !!binary is not supported");
-    };
-  }
-
-  private YamlNode parseScalar(int line) {
-    if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-      return resolveAlias(parser.getString());
+  private YamlNode parseScalar(ScalarEvent scalar) {
+    String text = scalar.getValue();
+    String tag = scalar.getTag().orElse("");
+    if (tag.equals(Tag.BINARY.getValue())) {
+      throw malformed("expected a string, a list or a mapping; !!binary is not supported");
     }
-    expandedSize += parser.getString().length();
-    return new YamlNode.Scalar(
-        line, isThirdPartyFile ? parser.getString() : parser.getString().strip());
+    if (tag.equals(Tag.NULL.getValue())
+        || (scalar.getImplicit().canOmitTagInPlainScalar() && NULLS.contains(text))) {
+      return new YamlNode.Scalar(line, "", /* isNull= */ true);
+    }
+    expandedSize += text.length();
+    return new YamlNode.Scalar(line, isThirdPartyFile ? text : text.strip());
   }
 
   private YamlNode resolveAlias(String name) {
@@ -165,64 +179,53 @@ public final class YamlParser {
     return anchored.node();
   }
 
-  private Map<String, YamlNode.Entry> parseMapping() {
+  private Map<String, YamlNode.Entry> parseMapping(int depth) {
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-    while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String key = parser.currentName();
-      int line = line();
+    while (!skip(Event.ID.MappingEnd)) {
+      if (!(next() instanceof ScalarEvent scalar)) {
+        throw malformed(
+            "invalid YAML: a key must be a string; put a value that begins with { in quotes");
+      }
+      String key = scalar.getValue();
+      int keyLine = line;
       expandedSize += key.length() + SEPARATOR_CHARACTERS;
-      parser.nextToken();
-      YamlNode.Entry earlier = entries.put(key, new YamlNode.Entry(line, parseNode()));
+      YamlNode.Entry earlier = entries.put(key, new YamlNode.Entry(keyLine, parseNode(depth)));
       if (earlier != null) {
         throw new MalformedYamlException(
-            file, line, "'" + key + "' again, first in line " + earlier.line() + "; keep one");
+            file, keyLine, "'" + key + "' again, first in line " + earlier.line() + "; keep one");
       }
     }
     return entries;
   }
 
-  private List<YamlNode> parseElements() {
+  private List<YamlNode> parseElements(int depth) {
     List<YamlNode> elements = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(parseNode());
+    while (!skip(Event.ID.SequenceEnd)) {
+      elements.add(parseNode(depth));
     }
     return elements;
   }
 
-  private int line() {
-    return parser.currentTokenLocation().getLineNr();
+  private Event next() {
+    Event event = parser.next();
+    line = lineOf(event.getStartMark());
+    return event;
+  }
+
+  /** Returns whether the next event is of this kind, and then moves past it. */
+  private boolean skip(Event.ID kind) {
+    boolean isNext = parser.checkEvent(kind);
+    if (isNext) {
+      parser.next();
+    }
+    return isNext;
+  }
+
+  private int lineOf(Optional<Mark> mark) {
+    return mark.map(it -> it.getLine() + 1).orElse(line);
   }
 
   private MalformedYamlException malformed(String problem) {
-    return new MalformedYamlException(file, line(), problem);
-  }
-
-  /**
-   * Creates parsers that also report the anchor of a scalar, as in {@code image: &image redis}.
-   * Jackson's own parser reports only those of lists and mappings.
-   */
-  private static final class ScalarAnchorFactory extends YAMLFactory {
-    /** In the default schema, {@code ~} would be a string. */
-    private static final LoadSettings SETTINGS =
-        LoadSettings.builder().setSchema(new CoreSchema()).build();
-
-    @Override
-    protected YAMLParser _createParser(ObjectReadContext read, IOContext io, Reader reader) {
-      return new YAMLParser(
-          read,
-          io,
-          _getBufferRecycler(),
-          _streamReadFeatures,
-          _formatReadFeatures,
-          SETTINGS,
-          reader,
-          /* ownsReader= */ true) {
-        @Override
-        protected JsonToken _decodeScalar(ScalarEvent scalar) {
-          _currentAnchor = scalar.getAnchor();
-          return super._decodeScalar(scalar);
-        }
-      };
-    }
+    return new MalformedYamlException(file, line, problem);
   }
 }

@@ -1,6 +1,7 @@
 package minos.yaml;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -19,6 +20,28 @@ class YamlParserTest {
 
       assertEquals(new YamlNode.Scalar(1, text), YamlParser.read("f", text, ""));
     }
+  }
+
+  @Test
+  void takes_a_quoted_null_for_a_string() {
+    assertEquals(new YamlNode.Scalar(1, "null"), YamlParser.read("f", "'null'", ""));
+  }
+
+  @Test
+  void names_the_line_that_lacks_a_colon() {
+    assertEquals("f:2: invalid YAML: could not find expected ':'", refusal("a: 1\nb\n\nc: 3\n"));
+  }
+
+  @Test
+  void refuses_nesting_that_would_overflow_the_stack() {
+    assertEquals(
+        "f:1: more than 500 nested lists and mappings, the limit", refusal("[".repeat(20_000)));
+  }
+
+  private static String refusal(String text) {
+    return String.valueOf(
+        assertThrows(MalformedYamlException.class, () -> YamlParser.read("f", text, ""))
+            .getMessage());
   }
 
   @ParameterizedTest
