@@ -23,6 +23,11 @@ class YamlParserTest {
   }
 
   @Test
+  void keeps_digits_with_a_leading_zero_as_they_are() {
+    assertEquals(new YamlNode.Scalar(1, "02643819"), YamlParser.read("f", "02643819", ""));
+  }
+
+  @Test
   void takes_a_quoted_null_for_a_string() {
     assertEquals(new YamlNode.Scalar(1, "null"), YamlParser.read("f", "'null'", ""));
   }

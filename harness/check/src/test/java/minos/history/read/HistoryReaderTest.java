@@ -121,6 +121,33 @@ class HistoryReaderTest {
   }
 
   @Test
+  void fails_if_reading_a_JSON_array_breaks_off_with_an_error() {
+    String event = "{\"process\":0,\"type\":\"%s\",\"f\":\"write\",\"value\":1},\n";
+    String begun = "[" + (event.formatted("invoke") + event.formatted("ok")).repeat(20_000);
+    InputStream broken =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            return read(new byte[1], 0, 1);
+          }
+
+          @Override
+          public int read(byte[] bytes, int from, int length) throws IOException {
+            throw new IOException("bad disk");
+          }
+        };
+    InputStream in =
+        new SequenceInputStream(
+            new ByteArrayInputStream(begun.getBytes(StandardCharsets.UTF_8)), broken);
+
+    IOException failure =
+        assertThrows(
+            IOException.class, () -> HistoryReader.load(in, "h", false, FieldNames.DEFAULT));
+
+    assertEquals("bad disk", failure.getMessage());
+  }
+
+  @Test
   void is_unpacked() throws Exception {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
