@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link KeyValue} whose put or append returns the old value, like {@code Map.put}. "" counts as
- * nil, since Go recorders write nil that way.
+ * A {@link KeyValue} whose put or append returns the old value, like {@code Map.put}. A result of
+ * "" may mean nil, since Go recorders write nil that way. A result of nil never means a stored "".
  *
  * @param updateKind the operation that returns the old value: write or append
  * @param initialValue the value before the first write; null for nil
@@ -33,14 +33,12 @@ public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialVa
             .orElseThrow(
                 () -> new UnknownOperationException(this, KEY_VALUE.operationNames(), call));
     Optional<Optional<Object>> nextState =
-        operationKind == OneValue.Deed.READ
-            ? Optional.of(state)
-            : KEY_VALUE
-                .step(state, call)
-                .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
-    boolean returnedWrongValue =
-        returnsOldValue(call) && !emptyStringAsNil(call.result()).equals(state);
-    return returnedWrongValue ? Optional.empty() : nextState;
+        operationKind == OneValue.Deed.READ ? Optional.of(state) : KEY_VALUE.step(state, call);
+    boolean hasRightResult =
+        !returnsOldValue(call)
+            || state.equals(Optional.ofNullable(call.result()))
+            || state.equals(emptyStringAsNil(call.result()));
+    return hasRightResult ? nextState : Optional.empty();
   }
 
   /** Whether the outcome of a completed call depends on the value. */
@@ -57,7 +55,7 @@ public record OldValueStore(OneValue.Deed updateKind, @Nullable Object initialVa
   public Map<Object, Access> cellAccesses(Call call) {
     if (returnsOldValue(call)) {
       Optional<Object> old = emptyStringAsNil(call.result());
-      Object left = step(old, call).orElse(old).orElse(null);
+      Object left = emptyStringAsNil(step(old, call).orElse(old).orElse(null)).orElse(null);
       return Map.of(
           ONLY_CELL, new Access(/* finds= */ true, old.orElse(null), !onlyReads(call), left));
     }

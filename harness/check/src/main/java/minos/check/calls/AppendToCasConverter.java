@@ -117,7 +117,7 @@ final class AppendToCasConverter {
     return isConvertible
         && !appended.isEmpty()
         && appended.stream().noneMatch(written::contains)
-        && (rules.isEmptyStringNil() || !(mayBeNil && mayBeEmptyString));
+        && !(mayBeEmptyString && (mayBeNil || rules.isEmptyStringNil()));
   }
 
   private boolean tryAddCas(int pair, Set<String> written) {

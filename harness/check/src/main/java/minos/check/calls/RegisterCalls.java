@@ -44,10 +44,12 @@ public record RegisterCalls(
     int otherNil = rules.isEmptyStringNil() ? values.find("") : Values.NIL;
     for (int call = 0; call < expected.length; call++) {
       int op = calls.op()[call];
-      int argument = columns.argument(op) == otherNil ? Values.NIL : columns.argument(op);
+      int argument = columns.argument(op);
       int result = columns.result(op) == otherNil ? Values.NIL : columns.result(op);
       Optional<Deed> effect = rules.effectOf(calls, call);
-      if (effect.isEmpty()) {
+      // Once "" is stored, a result of "" may mean two values.
+      if (effect.isEmpty()
+          || (rules.isEmptyStringNil() && effect.get() == Deed.WRITE && argument == otherNil)) {
         return Optional.empty();
       }
       switch (effect.get()) {

@@ -73,7 +73,7 @@ final class StoresWithResults {
         model.name() + " with unique values and " + fs,
         model,
         fs,
-        (f, fresh, random) -> f.equals("get") ? null : fresh + ";",
+        (f, fresh, random) -> f.equals("get") ? null : random.nextInt(12) == 0 ? "" : fresh + ";",
         (f, argument, state) -> state.orElse(f.equals("get") ? null : ""),
         (f, truth, random) ->
             switch (random.nextInt(4)) {
