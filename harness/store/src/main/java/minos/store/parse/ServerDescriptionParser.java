@@ -250,8 +250,15 @@ final class ServerDescriptionParser {
     Map<String, TextTemplate> variables = new LinkedHashMap<>();
     for (YamlFields section : root.sections("environment")) {
       for (String name : section.keys()) {
-        Placeholders.optionalTemplate(section, name, knownPlaceholders)
-            .ifPresent(text -> variables.put(name, text));
+        // Unlike other keys, a variable may be set to "".
+        if (section.node(name).orElseThrow() instanceof YamlNode.Scalar value
+            && !value.isNull()
+            && value.text().isEmpty()) {
+          variables.put(name, new TextTemplate(""));
+        } else {
+          Placeholders.optionalTemplate(section, name, knownPlaceholders)
+              .ifPresent(text -> variables.put(name, text));
+        }
       }
     }
     return variables;

@@ -101,7 +101,7 @@ class StoreDescriptionParserTest {
         """
         command: ./store
         ports: [client, {peer: optional}, {admin: 8080}]
-        environment: {NODE: "{id}", JOIN: "{others}"}
+        environment: {NODE: "{id}", JOIN: "{others}", PROXY: ""}
         member: "{address}:{peer.link}"
         start: {within: 90s, ready: {http: "GET http://{address}:{client}/health"}}
         restart: always
@@ -112,7 +112,7 @@ class StoreDescriptionParserTest {
     StoreDescription store = StoreDescriptionParser.read(file);
 
     assertEquals(
-        Map.of("NODE", "n1", "JOIN", "127.0.9.2:402"),
+        Map.of("NODE", "n1", "JOIN", "127.0.9.2:402", "PROXY", ""),
         store
             .mainRole()
             .server()
