@@ -54,6 +54,14 @@ public record ObjectChanges(Collection<Operation> operations) {
     return operations.stream().filter(lackedBy(read)).count();
   }
 
+  /** Whether a read of a register has a value that none of these operations stores. */
+  public boolean isForeign(Operation read) {
+    Object value = read.result();
+    return value != null
+        && !(value instanceof Collection)
+        && operations.stream().noneMatch(it -> value.equals(valueOf(it)));
+  }
+
   public boolean lacks(Operation read, Operation write) {
     return lackedBy(read).test(write);
   }

@@ -30,6 +30,7 @@ final class MissedWriteProbe {
   private boolean hasDeletes;
   private @Nullable Miss followed;
   private int misses;
+  private int foreignReadsInARow;
   private boolean isLost;
   private int finalReads;
 
@@ -63,6 +64,12 @@ final class MissedWriteProbe {
     if (followed != null
         && Objects.equals(read.key(), followed.read().key())
         && read.invocation().index() >= followed.read().invocation().index()) {
+      // A value out of nowhere says nothing of the write. One that stays is that of a later write,
+      // whose outcome was unknown.
+      foreignReadsInARow = changes.isForeign(read) ? foreignReadsInARow + 1 : 0;
+      if (foreignReadsInARow > 0 && foreignReadsInARow < ObjectChanges.MISSES_OF_LOST_WRITE) {
+        return;
+      }
       isLost = ObjectChanges.proveLoss(++misses, followed.write(), read);
       followed = changes.lacks(read, followed.write()) ? followed : null;
     }

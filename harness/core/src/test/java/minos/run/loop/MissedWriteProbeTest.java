@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.outcome.ObjectChanges;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -70,6 +71,19 @@ class MissedWriteProbeTest {
     assertEquals(7, reads);
     assertEquals(OTHER_READ, probe.rewrite(OTHER_READ));
     assertEquals("read", probe.rewrite(WRITE).f());
+  }
+
+  @Test
+  void go_on_reading_after_a_value_out_of_nowhere_unless_it_stays() {
+    miss();
+    ok("read", 77L);
+    ok("read", 1L);
+    for (int reads = 0; reads < ObjectChanges.MISSES_OF_LOST_WRITE; reads++) {
+      assertEquals("read", probe.rewrite(WRITE).f());
+      ok("read", 78L);
+    }
+
+    assertEquals(WRITE, probe.rewrite(WRITE));
   }
 
   @Test
