@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,9 +18,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class JsonTrees {
   /**
    * The only mapper, since each mapper is slow to create and has to introspect classes again. The
-   * defaults of Jackson 2 keep the order of fields, and accept text after a store's answer.
+   * defaults of Jackson 2 keep the order of fields, and accept text after the JSON.
    */
   public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
+
+  /** For what decides a verdict: a key that comes twice, or further text, could say otherwise. */
+  public static final ObjectReader UNAMBIGUOUS =
+      JSON.reader()
+          .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
   private JsonTrees() {}
 
@@ -79,6 +88,11 @@ public final class JsonTrees {
     } catch (JacksonException e) {
       return Optional.empty();
     }
+  }
+
+  /** Says why {@link #UNAMBIGUOUS} has refused a text, as the end of "which ...". */
+  public static String whyRefused(String text) {
+    return tryParse(text).isPresent() ? "has a key twice, or text after its JSON" : "is not JSON";
   }
 
   /** Parses what Minos itself has written. */

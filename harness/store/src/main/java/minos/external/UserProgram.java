@@ -1,7 +1,5 @@
 package minos.external;
 
-import static minos.json.JsonTrees.JSON;
-
 import java.io.IOException;
 import minos.history.JsonValueNormalizer;
 import minos.history.read.json.JsonOpParser;
@@ -10,7 +8,6 @@ import minos.local.LocalProgram;
 import minos.local.ProcessGroups;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -44,9 +41,9 @@ public record UserProgram(String title, LocalProgram command) {
    */
   JsonNode parseJson(String line) {
     try {
-      return JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
+      return JsonTrees.UNAMBIGUOUS.readTree(line);
     } catch (JacksonException e) {
-      throw badLineError(line, "which is not JSON; log to standard error");
+      throw badLineError(line, "which " + JsonTrees.whyRefused(line) + "; log to standard error");
     }
   }
 

@@ -175,6 +175,7 @@ class ProgramWorkloadTest {
         "`print(json.dumps({'valid': len(sys.stdin.readlines()) == 2}))` | VALID",
         "`print(json.dumps({'valid': False, 'reason': 'No.', 'ops': [1]}))` | INVALID",
         "`print(json.dumps({'valid': 'yes'}))` | UNKNOWN",
+        "`print('{\"valid\": false, \"valid\": true}')` | UNKNOWN",
         "`print(json.dumps({'valid': True})); exit('crashed')` | UNKNOWN",
         "`print(json.dumps({'valid': False})); print(json.dumps({'valid': True}))` | UNKNOWN",
         "pass | UNKNOWN",

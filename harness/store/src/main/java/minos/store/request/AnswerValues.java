@@ -16,8 +16,8 @@ import tools.jackson.databind.ObjectReader;
  */
 public final class AnswerValues {
   /** Reads JSON without rounding its numbers. */
-  static final ObjectReader JSON_READER =
-      JsonTrees.JSON.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+  private static final ObjectReader JSON_READER =
+      JsonTrees.UNAMBIGUOUS.with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
   /** The limits keep a match within {@link JsonValueNormalizer#DIGITS_MAX}. */
   private static final Pattern NUMBER =

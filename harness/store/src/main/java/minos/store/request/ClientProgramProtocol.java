@@ -7,6 +7,7 @@ import java.util.List;
 import minos.external.UserProgram;
 import minos.history.Mismatch;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -98,7 +99,8 @@ public final class ClientProgramProtocol {
       result = AnswerValues.parse(line);
     } catch (JacksonException e) {
       throw new Malformed(
-          "wrote '" + abbreviate(line) + "', which is not JSON; log to standard error");
+          "wrote '%s', which %s; log to standard error"
+              .formatted(abbreviate(line), JsonTrees.whyRefused(line)));
     }
     if (!result.path("id").isIntegralNumber()) {
       throw new Malformed("wrote '" + abbreviate(line) + "' without the id of a request");

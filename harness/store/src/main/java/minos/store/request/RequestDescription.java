@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,10 +16,10 @@ import minos.cluster.UnreadableAnswerException;
 import minos.external.UserProgram;
 import minos.history.Mismatch;
 import minos.history.Op;
+import minos.json.JsonTrees;
 import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -85,10 +86,10 @@ public record RequestDescription(
      * Extracts the value from a raw answer. Example: {@code (is {value})} extracts 7 from {@code
      * key 1 (is 7)}.
      */
-    JsonNode findInText(String answer, @Nullable Object key) {
+    JsonNode findInText(String answer, @Nullable Object key, Function<String, JsonNode> parser) {
       boolean isJsonPointer = !pointer.text().contains(VALUE);
       if (isJsonPointer) {
-        return findInJson(AnswerValues.parse(answer), key);
+        return findInJson(parser.apply(answer), key);
       }
       String template = pointer.fillPartially(Map.of("key", String.valueOf(key))).text();
       // The template is quoted as \Q...\E, so the capturing group must interrupt the quoting.
@@ -98,10 +99,10 @@ public record RequestDescription(
       return matcher.find() ? StringNode.valueOf(matcher.group(1).strip()) : JSON.missingNode();
     }
 
-    /** The value as a string; empty if the answer has none. */
+    /** The value as a string; empty if the answer has none. It may have text after its JSON. */
     public Optional<String> findString(String answer) {
       try {
-        return Optional.of(findInText(answer, /* key= */ null))
+        return Optional.of(findInText(answer, /* key= */ null, JsonTrees::parse))
             .filter(it -> it.isValueNode() && !it.isNull() && !it.asString("").isEmpty())
             .map(it -> base64 ? Base64Text.decode(it.asString("")) : it.asString(""));
       } catch (JacksonException | IllegalArgumentException e) {
@@ -166,12 +167,20 @@ public record RequestDescription(
       Completion unclear = ambiguousOutcome(op, answer.toString(), node);
       return mayMeanAbsent(answer) ? markMaybeAbsent(unclear) : unclear;
     }
+    // Some frameworks put a byte-order mark before each body.
+    String text = answer.text().startsWith("\uFEFF") ? answer.text().substring(1) : answer.text();
+    String advice;
     try {
-      return new Completion(Op.Type.OK, result(op, answer.text()), Map.of("node", node));
-    } catch (JacksonException | IllegalArgumentException e) {
-      return UnreadableAnswerException.markUnreadable(
-          ambiguousOutcome(op, answer + ", " + missingValueAdvice(), node));
+      return new Completion(Op.Type.OK, result(op, text), Map.of("node", node));
+    } catch (JacksonException e) {
+      advice =
+          "which %s: describe such answers with 'ok', 'fail' or 'absent', or give 'value' as the text around {value}"
+              .formatted(JsonTrees.whyRefused(text));
+    } catch (IllegalArgumentException e) {
+      advice = missingValueAdvice();
     }
+    return UnreadableAnswerException.markUnreadable(
+        ambiguousOutcome(op, answer + ", " + advice, node));
   }
 
   /** Whether an answer that the description does not explain sounds like an absent key. */
@@ -264,10 +273,7 @@ public record RequestDescription(
   private @Nullable Object parseJson(Op op, String text) {
     JsonNode root;
     try {
-      root =
-          AnswerValues.JSON_READER
-              .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readTree(text);
+      root = AnswerValues.parse(text);
     } catch (JacksonException e) {
       if (valueLocator.isPresent()) {
         throw e;
@@ -310,7 +316,7 @@ public record RequestDescription(
     if (valueLocator.isEmpty() || wholeAnswer == null) {
       return wholeAnswer;
     }
-    JsonNode located = valueLocator.get().findInText(text, key);
+    JsonNode located = valueLocator.get().findInText(text, key, AnswerValues::parse);
     if (located.isMissingNode() || located.isContainer()) {
       throw new IllegalArgumentException("no value");
     }
@@ -342,18 +348,22 @@ public record RequestDescription(
     if (!(response instanceof RequestResult.Answer answer) || valueLocator.isEmpty()) {
       return 0;
     }
-    try {
-      return parseScalar(/* key= */ null, answer.text()) instanceof Long term ? term : 0;
-    } catch (JacksonException | IllegalArgumentException e) {
-      return 0;
-    }
+    return valueLocator
+                .get()
+                .findString(answer.text())
+                .map(RequestDescription::toHistoryValue)
+                .orElse(null)
+            instanceof Long term
+        ? term
+        : 0;
   }
 
   /**
-   * Parses a string as a number if possible. Returns null for "" and "null", and other strings
-   * unchanged.
+   * Parses a string as a number if possible. Returns null for "" and "null". A value may be stored
+   * with the newline that a command such as {@code echo} has added.
    */
-  private static @Nullable Object toHistoryValue(String text) {
+  private static @Nullable Object toHistoryValue(String stored) {
+    String text = stored.strip();
     return text.isEmpty() || text.equals("null") ? null : AnswerValues.ofText(text);
   }
 

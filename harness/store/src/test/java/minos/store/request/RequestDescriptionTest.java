@@ -1,6 +1,7 @@
 package minos.store.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import minos.cluster.Client.Completion;
 import minos.cluster.StoreChoices;
+import minos.cluster.UnreadableAnswerException;
 import minos.history.Op;
 import minos.store.description.StoreDescription;
 import minos.store.parse.StoreDescriptionParser;
@@ -124,11 +126,35 @@ class RequestDescriptionTest {
     assertEquals(value, completion.value());
   }
 
-  @Test
-  void is_no_value_if_it_is_no_JSON() throws Exception {
-    assertEquals(
-        Op.Type.FAIL,
-        completion("etcd", "read", new RequestResult.Answer(200, "<html>", "")).type());
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <html>                                      | is not JSON
+          {"kvs":[{"value":NaN}]}                     | is not JSON
+          {"kvs":[{"value":"NA==","value":"Mw=="}]}   | has a key twice, or text after its JSON
+          {"kvs":[{"value":"Mw=="}]} {"error":"lost"} | has a key twice, or text after its JSON
+          """)
+  void is_unreadable_if_it_is_not_one_plain_JSON_value(String text, String reason)
+      throws Exception {
+    Completion completion = completion("etcd", "read", new RequestResult.Answer(200, text, ""));
+
+    assertEquals(true, completion.extra().get(UnreadableAnswerException.MARKER_FIELD));
+    assertTrue(String.valueOf(completion.extra().get("error")).contains(", which " + reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "etcd | {\"kvs\":[{\"value\":\"Mwo=\"}]}",
+        "etcd | \uFEFF{\"kvs\":[{\"value\":\"Mw==\"}]}",
+        "store | \uFEFF3"
+      })
+  void is_the_same_with_a_stored_newline_or_a_byte_order_mark(String store, String text)
+      throws Exception {
+    assertEquals(3L, completion(store, "read", new RequestResult.Answer(200, text, "")).value());
   }
 
   private static Completion completion(String store, String operation, RequestResult said)
