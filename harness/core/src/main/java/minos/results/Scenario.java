@@ -44,7 +44,12 @@ public record Scenario(
   /** A replay gives up after so many passes. */
   public static final int PASSES_MAX = 100;
 
-  /** Some bugs show only in a new cluster, so the rounds of fewer runs do not count. */
+  private static final int PASSES_COUNTED_MAX = 10_000;
+
+  /**
+   * Some bugs show only in a new cluster, so the rounds of fewer runs do not count. A scenario that
+   * has failed less often than this needs more runs in proportion.
+   */
   private static final int CLUSTERS_MIN = 4;
 
   /**
@@ -73,16 +78,27 @@ public record Scenario(
     return new Scenario(description, test, failedRuns, runs, finding, newMeasured);
   }
 
-  /**
-   * The chance that these runs would pass if the bug were still there, by the lower bound of its
-   * rate.
-   */
+  /** The chance that these runs would pass if the bug were still there. */
   public double chanceOfPassing(PassedReplays passed) {
-    double byRuns = Math.pow(1 - ConfidenceInterval.of(failedRuns, runs).low(), passed.runs());
-    if (measured.rounds() < runs || passed.runs() < CLUSTERS_MIN) {
-      return byRuns;
+    double byRuns = chanceOfPassing(runs, passed.runs());
+    boolean hasEnoughClusters =
+        passed.runs() >= CLUSTERS_MIN && passed.runs() * failedRuns >= CLUSTERS_MIN * CLUSTERS_MIN;
+    return measured.rounds() >= runs && hasEnoughClusters
+        ? Math.min(byRuns, chanceOfPassing(measured.rounds(), passed.rounds()))
+        : byRuns;
+  }
+
+  /**
+   * By the lower bound of the rate. After one or two failures that bound is too high, so this also
+   * asks how likely all failures fell among the earlier trials by luck (Fisher's exact test).
+   */
+  private double chanceOfPassing(int trialsBefore, int passes) {
+    double byLuck = 1;
+    for (int failure = 0; failure < failedRuns; failure++) {
+      byLuck *= (double) (trialsBefore - failure) / (trialsBefore + passes - failure);
     }
-    return Math.min(byRuns, Math.pow(1 - rateByRounds().low(), passed.rounds()));
+    double lowRate = ConfidenceInterval.of(failedRuns, trialsBefore).low();
+    return Math.max(byLuck, Math.pow(1 - lowRate, passes));
   }
 
   /**
@@ -90,17 +106,13 @@ public record Scenario(
    * {@link Long#MAX_VALUE} if the scenario has never failed.
    */
   public long passesNeeded(PassedReplays soFar) {
-    long byRuns = ConfidenceInterval.of(failedRuns, runs).missesToRuleOut(FALSE_CONFIRMATION_RISK);
-    if (failedRuns == 0 || measured.rounds() < runs || soFar.rounds() == 0) {
-      return byRuns;
+    for (int passes = 1; failedRuns > 0 && passes < PASSES_COUNTED_MAX; passes++) {
+      int rounds = passes * soFar.rounds() / Math.max(1, soFar.runs());
+      if (chanceOfPassing(new PassedReplays(passes, rounds)) <= FALSE_CONFIRMATION_RISK) {
+        return passes;
+      }
     }
-    long rounds = rateByRounds().missesToRuleOut(FALSE_CONFIRMATION_RISK);
-    long byRounds = Math.ceilDiv(rounds * soFar.runs(), soFar.rounds());
-    return Math.min(byRuns, Math.max(CLUSTERS_MIN, byRounds));
-  }
-
-  private ConfidenceInterval rateByRounds() {
-    return ConfidenceInterval.of(failedRuns, measured.rounds());
+    return failedRuns > 0 ? PASSES_COUNTED_MAX : Long.MAX_VALUE;
   }
 
   /** Adds replays from before a fix to its rate. The failed ones count with its usual rounds. */

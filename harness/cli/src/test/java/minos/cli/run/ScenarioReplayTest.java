@@ -48,7 +48,7 @@ class ScenarioReplayTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 8, 4", "5, 1, 13", "40, 8, 13", "0, 8, 13"})
+  @CsvSource({"5, 8, 6", "5, 1, 13", "40, 8, 13", "0, 8, 13"})
   void needs_fewer_runs_if_they_have_more_rounds_than_the_failures_took_but_several_clusters(
       int roundsBefore, int roundsNow, int runs) {
     Scenario threeOfFour =
