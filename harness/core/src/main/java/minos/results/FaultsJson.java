@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.fault.Fault;
@@ -66,8 +65,7 @@ public final class FaultsJson {
 
   private static List<String> ignoredKeys(JsonNode root) {
     boolean isScenario = root.has("test") && root.has("runs");
-    Set<String> knownKeys =
-        isScenario ? Set.of("about", "failed", "finding", "runs", "test") : Set.of(FAULTS);
+    List<String> knownKeys = isScenario ? ScenarioKeys.TOP_KEYS : List.of(FAULTS);
     JsonNode header = StoredJsonFormat.FAULTS.newObject();
     Stream<String> ignoredTopLevelKeys =
         root.propertyStream()

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * would have no faults, and confirm any fix.
  */
 final class ScenarioKeys {
-  private static final List<String> TOP_KEYS =
+  static final List<String> TOP_KEYS =
       List.of(
           StoredJsonFormat.VERSION_FIELD,
           "about",

@@ -175,7 +175,8 @@ class FaultsJsonTest {
     Path file =
         written(
             """
-            {"schemaVersion": 1, "finding": "02643819", "failed": 1, "runs": 1, "test": {}}
+            {"schemaVersion": 1, "finding": "02643819", "failed": 1, "runs": 1, "rounds": 1,
+             "causes": ["81f796db"], "beside": ["182237e9"], "test": {}}
             """);
 
     assertEquals(List.of(), FaultsJson.ignoredKeys(file));
