@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.Roles;
+import minos.cluster.SeenErrorPath;
 import minos.cluster.StoreEvent;
+import minos.fault.BuiltInFaultType;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
+import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
@@ -23,6 +26,9 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
     implements Rounds {
   /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
   private static final int SILENT_FAULT_ONE_IN = 3;
+
+  /** More error paths would make every run of a gate longer, so they are left to the nights. */
+  private static final int PATHS_OF_ONE_SUITE_MAX = 100;
 
   /**
    * Creates the dense schedule.
@@ -59,7 +65,25 @@ record DenseRounds(List<Fault> selectedFaults, Roles roles, Seed seed, PastRound
 
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
-    return view.coverage().untestedKinds().stream().anyMatch(past::hasTriesLeft);
+    return view.coverage().untestedKinds().stream().anyMatch(past::hasTriesLeft)
+        || hasUntriedErrorPaths(view.coverage());
+  }
+
+  /** In a suite, a single server finishes the sweep: a cluster takes several times as long. */
+  private boolean hasUntriedErrorPaths(StoreView.TestCoverage coverage) {
+    if (roles.nodeCount() > 1 || coverage.typesTestedInSuite().isEmpty()) {
+      return false;
+    }
+    List<FaultType> types = selectedFaults.stream().map(Fault::type).toList();
+    List<SeenErrorPath> paths =
+        coverage.errorPaths().values().stream()
+            .flatMap(List::stream)
+            .filter(it -> it.occasion() != SeenErrorPath.Occasion.FIRST_START)
+            .filter(
+                it -> types.contains(BuiltInFaultType.ofCallAction(it.path().answer().action())))
+            .toList();
+    return paths.size() <= PATHS_OF_ONE_SUITE_MAX
+        && paths.stream().anyMatch(it -> it.hits() == 0 && !it.isOutOfReach());
   }
 
   @Override

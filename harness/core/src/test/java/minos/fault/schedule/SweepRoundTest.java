@@ -3,6 +3,7 @@ package minos.fault.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,9 +14,14 @@ import minos.cluster.ErrorPath;
 import minos.cluster.ErrorPath.Answer;
 import minos.cluster.SeenErrorPath;
 import minos.cluster.SeenErrorPath.Occasion;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
+import minos.fault.FaultType;
+import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A round of the sweep")
 class SweepRoundTest {
@@ -81,11 +87,39 @@ class SweepRoundTest {
     assertEquals(CallPoint.Action.FAIL, firstFault("error-at-call", paths).action());
   }
 
+  @ParameterizedTest(name = "{0} nodes, in a suite: {1}, {2} paths with {3} hits and {4} misses")
+  @CsvSource({
+    "1, true, 100, 0, 1, true",
+    "1, true, 101, 0, 0, false",
+    "1, true, 5, 1, 0, false",
+    "1, true, 5, 0, 2, false",
+    "1, false, 5, 0, 0, false",
+    "3, true, 5, 0, 0, false"
+  })
+  void makes_the_run_of_a_small_single_server_in_a_suite_go_on_while_a_path_is_untried(
+      int nodes, boolean isInSuite, int paths, int hits, int misses, boolean goesOn) {
+    SeenErrorPath[] all =
+        Collections.nCopies(paths, path(Answer.KILL_AFTER, hits, misses))
+            .toArray(SeenErrorPath[]::new);
+    StoreView view = view(nodes, isInSuite ? Set.of(BuiltInFaultType.KILL) : Set.of(), "n1", all);
+    List<Fault> faults = List.of(Fault.onNodes(BuiltInFaultType.CRASH_AT_CALL, List.of("n1")));
+
+    assertEquals(
+        goesOn,
+        new DenseRounds(faults, view.roles(), new Seed(1), PastRounds.NONE)
+            .hasPendingFaults(view, RoundPosition.atStartOf(List.of())));
+  }
+
   private static SeenErrorPath path(Answer answer, int hits, int misses) {
     return new SeenErrorPath(new ErrorPath("a call", answer), Occasion.REPEATEDLY, hits, misses);
   }
 
   private static StoreView view(int nodes, String node, SeenErrorPath... paths) {
+    return view(nodes, /* testedInSuite= */ Set.of(), node, paths);
+  }
+
+  private static StoreView view(
+      int nodes, Set<FaultType> testedInSuite, String node, SeenErrorPath... paths) {
     StoreView plain = RoundSamples.view(nodes, Map.of(), /* failoverNanos= */ 1);
     return new StoreView(
         plain.roles(),
@@ -94,7 +128,7 @@ class SweepRoundTest {
         plain.activeFaults(),
         plain.failoverNanos(),
         new StoreView.TestCoverage(
-            List.of(), OpeningCoverage.NONE, Map.of(), Set.of(), Map.of(node, List.of(paths))),
+            List.of(), OpeningCoverage.NONE, Map.of(), testedInSuite, Map.of(node, List.of(paths))),
         plain.bounds());
   }
 
