@@ -37,6 +37,9 @@ record ScriptRounds(
   /** How long a fault stays after the late event that it waited for, so that clients see both. */
   private static final long LINGER_NANOS = 200_000_000;
 
+  /** A fault that has missed so often will miss again, as when shrinking has removed its cause. */
+  private static final int EXTENDED_ROUNDS_MAX = 5;
+
   /** A fault's injection or healing. */
   record Action(long scriptedNanos, FaultScript.Entry entry, FaultAction action) {}
 
@@ -98,7 +101,10 @@ record ScriptRounds(
   @Override
   public boolean hasPendingFaults(StoreView view, RoundPosition position) {
     // A short fault may pass unobserved. Without another round, the run would be unknown.
-    boolean needsAnotherRound = script.repeats() && !view.coverage().untestedKinds().isEmpty();
+    boolean needsAnotherRound =
+        script.repeats()
+            && actionsBegun < EXTENDED_ROUNDS_MAX * actions.size()
+            && !view.coverage().untestedKinds().isEmpty();
     return reactsToStore() && (actionsBegun < actions.size() || needsAnotherRound);
   }
 

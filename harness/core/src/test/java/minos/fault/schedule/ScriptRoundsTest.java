@@ -56,9 +56,14 @@ class ScriptRoundsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+  @CsvSource({
+    "true, true, 4, true",
+    "true, true, 5, false",
+    "true, false, 1, false",
+    "false, true, 1, false"
+  })
   void asks_for_another_round_if_it_repeats_and_a_fault_was_not_observed(
-      boolean repeats, boolean isUntested, boolean asks) {
+      boolean repeats, boolean isUntested, int rounds, boolean asks) {
     List<NamedFaults> untested =
         isUntested ? List.of(new NamedFaults("kill", BuiltInFaultType.KILL.faults())) : List.of();
     var coverage =
@@ -75,7 +80,7 @@ class ScriptRoundsTest {
     FaultSchedule schedule = new FaultScript("test", SCRIPT.entries(), repeats).schedule();
 
     long nanos = 0;
-    for (int actions = 0; actions < 2; nanos += SECOND) {
+    for (int actions = 0; actions < 2 * rounds; nanos += SECOND) {
       schedule =
           switch (schedule.withView(view).next(nanos)) {
             case Next.Begin begin -> {
