@@ -114,6 +114,12 @@ public interface SystemCalls {
   /** The kinds of calls that the node made while the last {@link #awaitCall} waited, sorted. */
   List<String> seenKinds();
 
+  /**
+   * The kind of the node's last call on other files than its busiest ones, such as a step of a
+   * compaction; empty if it made none just before now, or before it was killed.
+   */
+  Optional<String> lastRareCall();
+
   /** Resumes a held thread. */
   void release();
 

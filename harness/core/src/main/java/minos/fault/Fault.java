@@ -39,6 +39,12 @@ import minos.text.Labelled;
 
 /** A fault to inject into a cluster; its target nodes are usually not chosen yet. */
 public sealed interface Fault {
+  /**
+   * The field in which the history notes, by node, what a kill or a power loss may have
+   * interrupted; see {@link minos.cluster.SystemCalls#lastRareCall}.
+   */
+  String LAST_CALLS = "lastCalls";
+
   /** Partitions the network between nodes. */
   record Partition(FaultType type, PartitionShape target) implements Fault {
     @Override

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import minos.fault.DenseUse;
 import minos.fault.schedule.FaultScript;
 
@@ -14,7 +15,15 @@ import minos.fault.schedule.FaultScript;
  * included, since the damage from a restart may appear much later.
  */
 final class NearestFaults {
-  private static final List<Integer> FAULT_COUNTS = List.of(2, 4, 8, 16, Integer.MAX_VALUE);
+  /**
+   * A trial that passes takes longest, and the two nearest faults are too few more often than not.
+   */
+  private static final List<Integer> FAULT_COUNTS = List.of(4, 8, 16, Integer.MAX_VALUE);
+
+  /**
+   * A server that cannot start shows that in the healing of its last crash, or of the next fault.
+   */
+  private static final int CRASHES_AT_FAILURE = 2;
 
   /** Time for clients to write before the first fault, and to notice the last fault. */
   private static final long MARGIN_NANOS = 500_000_000;
@@ -38,18 +47,29 @@ final class NearestFaults {
                     fault -> distanceNanos(fault, run, failedAtNanos) + distancePenalty(fault)))
             .map(fault -> healedNoLaterThan(failedAtNanos + MARGIN_NANOS, fault))
             .toList();
-    return FAULT_COUNTS.stream()
-        .map(count -> Math.min(count, nearestFirst.size()))
-        .distinct()
-        .map(count ->
-            new Reduction(
-                count == nearestFirst.size()
-                    ? "all faults before the contradiction"
-                    : "the %d faults nearest to the contradiction".formatted(count),
-                run.schedule()
-                    .withGeneratedLoad(loadDuration)
-                    .withFaults(shortenGaps(nearestFirst.subList(0, count)))))
-        .toList();
+    RunSchedule load = run.schedule().withGeneratedLoad(loadDuration);
+    // Replicas hide what one crash does to the files, unless the server cannot start.
+    boolean mayOneCrashSuffice = run.schedule().nodeCount() == 1 || run.contradiction().isEmpty();
+    Stream<Reduction> atCall =
+        nearestFirst.stream()
+            .limit(mayOneCrashSuffice ? CRASHES_AT_FAILURE : 0)
+            .flatMap(fault -> RecordedSchedules.atItsLastCall(fault, run.history()).stream())
+            .limit(1)
+            .map(fault ->
+                new Reduction(
+                    "the nearest crash, at the system call that it met",
+                    load.withFaults(shortenGaps(List.of(fault)))));
+    Stream<Reduction> asRecorded =
+        FAULT_COUNTS.stream()
+            .map(count -> Math.min(count, nearestFirst.size()))
+            .distinct()
+            .map(count ->
+                new Reduction(
+                    count == nearestFirst.size()
+                        ? "all faults before the contradiction"
+                        : "the %d faults nearest to the contradiction".formatted(count),
+                    load.withFaults(shortenGaps(nearestFirst.subList(0, count)))));
+    return Stream.concat(atCall, asRecorded).toList();
   }
 
   /** Heals the faults that are still active soon after the given time. */

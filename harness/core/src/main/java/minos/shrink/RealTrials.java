@@ -3,6 +3,7 @@ package minos.shrink;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -31,6 +32,9 @@ public final class RealTrials<R> implements Trials {
   /** The final scenario's load lasts 5 * MTTF, for a 99% chance. */
   private static final double RESULT_MTTF_FACTOR = 5;
 
+  /** If that was too short, the MTTF is better known, and 3 * MTTF give a 95% chance. */
+  private static final int WEAK_RESULT_MTTF_FACTOR = 3;
+
   private static final int FAILURES_TO_SHORTEN = 4;
 
   private static final Duration LOAD_MIN = Duration.ofSeconds(8);
@@ -42,6 +46,9 @@ public final class RealTrials<R> implements Trials {
   private final TestRunner runner;
   private final CandidateBatches<R> runs;
   private FailedRun<R> smallest;
+
+  /** Of the trials that failed only once, the quickest. It is the result if none fails twice. */
+  private Optional<FailedRun<R>> luckyRun = Optional.empty();
 
   /** The schedules that passed, with seed and load duration set to zero. */
   private final Set<RunSchedule> passedSchedules = new HashSet<>();
@@ -68,7 +75,7 @@ public final class RealTrials<R> implements Trials {
   /**
    * The smallest run that has failed, and how many of its repeats failed too.
    *
-   * @param sufficientLoad a time of generated load in which all those failures would have shown
+   * @param sufficientLoad a time of generated load in which nearly every run would fail
    */
   public record Result<R>(
       FailedRun<R> smallest, int repeats, int failedRepeats, Optional<Duration> sufficientLoad) {}
@@ -95,7 +102,7 @@ public final class RealTrials<R> implements Trials {
     this.smallest = recorded;
   }
 
-  /** Whether any trial has failed yet. */
+  /** Whether any schedule has failed twice yet. */
   private boolean hasReproduced() {
     return !smallest.equals(recorded);
   }
@@ -201,24 +208,29 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Accepts a run as the smallest if it fails again. The first trial that fails needs no repeat,
-   * since any trial is better than the recorded run.
+   * Accepts a run as the smallest if it fails again. Otherwise one lucky failure would leave all
+   * further time to the reductions of a schedule that hardly ever fails.
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
+    luckyRun =
+        Stream.concat(luckyRun.stream(), Stream.of(failure))
+            .min(Comparator.comparingLong(FailedRun::failedAtNanos));
     CandidateBatches<R>.Batch batch =
-        repeat(failure.schedule(), hasReproduced() ? 2 : 0, /* failuresMax= */ 1, reservedNanos());
-    if (batch.failed.isEmpty() && hasReproduced()) {
+        repeat(failure.schedule(), /* times= */ 2, /* failuresMax= */ 1, reservedNanos());
+    if (batch.failed.isEmpty()) {
       return false;
     }
     smallest = failure;
-    long loadNanos = failure.schedule().generatedLoadDuration().map(Duration::toNanos).orElse(0L);
-    long nanosInPassedRuns = loadNanos * batch.passedRuns;
-    long nanosInFailedRuns =
-        failure.failedAtNanos()
-            + batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).sum();
-    int failureCount = 1 + batch.failed.size();
-    meanNanosToFailure = (nanosInFailedRuns + nanosInPassedRuns) / failureCount;
+    meanNanosToFailure =
+        (failure.failedAtNanos() + nanosUnderLoad(batch, failure.schedule()))
+            / (1 + batch.failed.size());
     return true;
+  }
+
+  /** How long the ended runs of a schedule took to fail, or to pass. */
+  private long nanosUnderLoad(CandidateBatches<R>.Batch batch, RunSchedule schedule) {
+    return batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).sum()
+        + batch.passedRuns * schedule.generatedLoadDuration().map(Duration::toNanos).orElse(0L);
   }
 
   private CandidateBatches<R>.Batch repeat(
@@ -243,8 +255,12 @@ public final class RealTrials<R> implements Trials {
 
   /** Measures how often the smallest run fails, in the time that is left. */
   public Result<R> measureResult() {
-    if (!hasReproduced()) {
+    if (luckyRun.isEmpty()) {
       return new Result<>(recorded, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
+    }
+    if (!hasReproduced()) {
+      smallest = luckyRun.get();
+      meanNanosToFailure = Math.max(meanNanosToFailure, smallest.failedAtNanos());
     }
     RunSchedule smallestSchedule = smallest.schedule();
     // A failing run stops early, so a longer load only slows down passing runs.
@@ -269,31 +285,46 @@ public final class RealTrials<R> implements Trials {
                 .map(CandidateBatches.Failed::run)
                 .min(Comparator.comparingLong(FailedRun::failedAtNanos))
                 .orElse(smallest);
-    // A run that confirms a fix takes its whole time, so the scenario gets twice what its slowest
-    // failure took.
-    Optional<Duration> sufficientLoad =
-        batch.failed.stream()
-            .map(it -> it.run().failedAtNanos())
-            .max(Comparator.naturalOrder())
-            // Otherwise the shorter runs would fail less often than was measured.
-            .filter(any -> batch.passedRuns == 0 && batch.failed.size() >= FAILURES_TO_SHORTEN)
-            .map(nanos ->
-                Duration.ofNanos(
-                        Math.max(LOAD_MIN.toNanos(), 2 * nanos + smallestSchedule.endNanos()))
-                    .truncatedTo(ChronoUnit.SECONDS))
-            .filter(load ->
-                finalSchedule
-                    .generatedLoadDuration()
-                    .filter(it -> load.compareTo(it) < 0)
-                    .isPresent());
     // Passing runs take longest, so runs that the deadline cut off count as passed.
-    return new Result<>(reportedRun, batch.startedRuns, batch.failed.size(), sufficientLoad);
+    return new Result<>(
+        reportedRun,
+        batch.startedRuns,
+        batch.failed.size(),
+        finalSchedule
+            .generatedLoadDuration()
+            .map(measured -> sufficientLoad(batch, finalSchedule, measured)));
   }
 
-  /** The time to reserve for {@link #measureResult}; at most a third of the whole time. */
+  /**
+   * A run that confirms a fix takes its whole time, so a scenario that always failed gets twice
+   * what its slowest failure took. One that has also passed gets more time than it had.
+   */
+  private Duration sufficientLoad(
+      CandidateBatches<R>.Batch batch, RunSchedule schedule, Duration measured) {
+    if (batch.passedRuns > 0 && !batch.failed.isEmpty()) {
+      long needed = WEAK_RESULT_MTTF_FACTOR * nanosUnderLoad(batch, schedule) / batch.failed.size();
+      return Collections.max(List.of(measured, wholeSeconds(needed, RESULT_LOAD_MAX)));
+    }
+    // Otherwise the shorter runs would fail less often than was measured.
+    if (batch.failed.size() < FAILURES_TO_SHORTEN) {
+      return measured;
+    }
+    long slowest = batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).max().orElse(0);
+    return wholeSeconds(2 * slowest + schedule.endNanos(), measured);
+  }
+
+  private static Duration wholeSeconds(long nanos, Duration max) {
+    return Duration.ofNanos(Math.clamp(nanos, LOAD_MIN.toNanos(), max.toNanos()))
+        .truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** The time to reserve for {@link #measureResult}; from a tenth to half of the whole time. */
   private long reservedNanos() {
-    return hasReproduced()
-        ? Math.min(runner.budgetNanos() / 3, RESULT_REPEATS * runs.amortizedFailedRunNanos())
+    return luckyRun.isPresent()
+        ? Math.clamp(
+            RESULT_REPEATS * runs.amortizedFailedRunNanos(),
+            runner.budgetNanos() / 10,
+            runner.budgetNanos() / 2)
         : 0;
   }
 

@@ -372,7 +372,7 @@ public record RunSchedule(
             .filter(index -> !records.get(index).hitNoNode())
             .mapToObj(index -> inOrder.get(index % inOrder.size()))
             .toList();
-    return withFaults(faults.stream().filter(hits::contains).toList());
+    return withFaults(NearestFaults.shortenGaps(faults.stream().filter(hits::contains).toList()));
   }
 
   /** A copy with all events after the given time shifted earlier. */

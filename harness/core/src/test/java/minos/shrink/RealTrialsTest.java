@@ -201,7 +201,8 @@ class RealTrialsTest {
 
     RunSchedule first = NearestFaults.candidates(run, Duration.ZERO).getFirst().schedule();
 
-    assertTrue(kills(first, "n1") && kills(first, "n3") && !kills(first, "n2"), first::toString);
+    RunSchedule nearest = first.withFaults(first.faults().subList(0, 2));
+    assertTrue(kills(nearest, "n1") && kills(nearest, "n3"), first::toString);
   }
 
   @Test
@@ -243,7 +244,7 @@ class RealTrialsTest {
   }
 
   @Test
-  void keeps_the_whole_load_of_a_scenario_that_has_also_passed() {
+  void gives_more_load_to_a_scenario_that_has_also_passed() {
     AtomicInteger runs = new AtomicInteger();
     RealTrials.Result<String> result =
         shrinkWith(
@@ -254,7 +255,35 @@ class RealTrialsTest {
                 new Immediate(schedule, it -> kills(it, "n1") && runs.getAndIncrement() % 3 < 2));
 
     assertTrue(result.failedRepeats() >= 4, result::toString);
-    assertEquals(Optional.empty(), result.sufficientLoad());
+    Duration measured = result.smallest().schedule().generatedLoadDuration().orElseThrow();
+    assertTrue(result.sufficientLoad().orElseThrow().compareTo(measured) > 0, result::toString);
+  }
+
+  @Test
+  void goes_on_to_more_faults_if_the_nearest_have_failed_only_once() {
+    AtomicBoolean hadLuck = new AtomicBoolean();
+    Predicate<RunSchedule> needsFirstKill = it -> kills(it, "n3") || !hadLuck.getAndSet(true);
+
+    RealTrials.Result<String> result =
+        shrinkWith(LONG, fiveKills(), false, schedule -> new Immediate(schedule, needsFirstKill));
+
+    assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void keeps_a_run_that_failed_only_once_if_none_fails_twice() {
+    AtomicBoolean hadLuck = new AtomicBoolean();
+
+    RealTrials.Result<String> result =
+        shrinkWith(1, fiveKills(), false, it -> new Immediate(it, any -> !hadLuck.getAndSet(true)));
+
+    assertEquals("run", result.smallest().recording());
+    assertEquals(4, result.smallest().schedule().faults().size());
+  }
+
+  private static RunSchedule fiveKills() {
+    return WHOLE.withFaults(
+        List.of(kill("n3", 0), kill("n1", 4), kill("n2", 5), kill("n1", 7), kill("n2", 8)));
   }
 
   @Test

@@ -155,14 +155,9 @@ record RunReplay(
             RecordedRun.read(folder),
             withRecordedFaults.runnableTest().workload(),
             withRecordedFaults.system());
-    // The two nearest faults are too few more often than four are too many.
     return rounds.isEmpty()
         ? List.of(test, original)
-        : List.of(
-            rounds.get(Math.min(1, rounds.size() - 1)),
-            test,
-            rounds.get(Math.min(2, rounds.size() - 1)),
-            original);
+        : List.of(rounds.getFirst(), test, rounds.get(Math.min(1, rounds.size() - 1)), original);
   }
 
   private boolean warnIfOtherVersion(String recorded) {

@@ -11,6 +11,7 @@ import minos.cluster.Cluster;
 import minos.cluster.FaultDisproven;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
+import minos.fault.Fault;
 import minos.fault.FaultExposure;
 import minos.fault.FaultValue;
 import minos.history.Op;
@@ -24,16 +25,24 @@ import org.jspecify.annotations.Nullable;
  * @param errors what failed
  * @param exposure whether the fault was effective, and whether clients could observe it
  * @param disprovesFault whether healing revealed that the fault had no effect
+ * @param lastCalls see {@link Fault#LAST_CALLS}
  */
 record FaultOutcome(
     @Nullable FaultValue value,
     List<String> evidence,
     List<String> errors,
     FaultExposure exposure,
-    boolean disprovesFault) {
+    boolean disprovesFault,
+    Map<String, String> lastCalls) {
 
   FaultOutcome(@Nullable FaultValue value, List<String> evidence, List<String> errors) {
-    this(value, evidence, errors, FaultExposure.FULL, /* disprovesFault= */ false);
+    this(
+        value,
+        evidence,
+        errors,
+        FaultExposure.FULL,
+        /* disprovesFault= */ false,
+        /* lastCalls= */ Map.of());
   }
 
   /** Changes a part of the cluster, and returns the evidence. */
@@ -70,11 +79,15 @@ record FaultOutcome(
   }
 
   FaultOutcome with(FaultValue newValue) {
-    return new FaultOutcome(newValue, evidence, errors, exposure, disprovesFault);
+    return new FaultOutcome(newValue, evidence, errors, exposure, disprovesFault, lastCalls);
   }
 
   FaultOutcome with(FaultExposure newExposure) {
-    return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault);
+    return new FaultOutcome(value, evidence, errors, newExposure, disprovesFault, lastCalls);
+  }
+
+  FaultOutcome withLastCalls(Map<String, String> calls) {
+    return new FaultOutcome(value, evidence, errors, exposure, disprovesFault, calls);
   }
 
   /** A successful outcome without a fault value. */
@@ -97,7 +110,8 @@ record FaultOutcome(
         /* evidence= */ List.of(),
         List.of(messageOf(cause)),
         FaultExposure.FULL,
-        FaultDisproven.isCauseOf(cause));
+        FaultDisproven.isCauseOf(cause),
+        /* lastCalls= */ Map.of());
   }
 
   static String messageOf(Exception cause) {
@@ -123,7 +137,7 @@ record FaultOutcome(
 
   FaultOutcome withNotes(List<String> notes) {
     List<String> all = Stream.concat(notes.stream(), evidence.stream()).toList();
-    return new FaultOutcome(value, all, errors, exposure, disprovesFault);
+    return new FaultOutcome(value, all, errors, exposure, disprovesFault, lastCalls);
   }
 
   /** Adds the evidence and the errors of another outcome. */
@@ -133,7 +147,8 @@ record FaultOutcome(
         Stream.concat(evidence.stream(), other.evidence.stream()).toList(),
         Stream.concat(errors.stream(), other.errors.stream()).toList(),
         exposure,
-        disprovesFault || other.disprovesFault);
+        disprovesFault || other.disprovesFault,
+        lastCalls);
   }
 
   /**
@@ -147,6 +162,9 @@ record FaultOutcome(
     }
     if (!evidence.isEmpty()) {
       extra.put("evidence", evidence);
+    }
+    if (!lastCalls.isEmpty()) {
+      extra.put(Fault.LAST_CALLS, lastCalls);
     }
     return new Completion(Op.Type.INFO, value == null ? null : value.storedForm(), extra);
   }

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import minos.cluster.Cluster;
 import minos.cluster.DiskUse;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 import minos.cluster.Node.State;
+import minos.cluster.SystemCalls;
 import minos.cluster.capability.HasPowerSupply;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultExposure;
@@ -70,8 +72,23 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
                 node -> changeState(node, type.action(), faultState, changedNodes))
             .merge(prepared)
             .with(new FaultValue.Nodes(changedNodes));
+    if (losesPower && outcome.isSuccess()) {
+      outcome = withLostBytes(outcome, changedNodes);
+    }
+    return losesPower || type == BuiltInFaultType.KILL
+        ? outcome.withLastCalls(lastCallsOf(changedNodes))
+        : outcome;
+  }
 
-    return losesPower && outcome.isSuccess() ? withLostBytes(outcome, changedNodes) : outcome;
+  private Map<String, String> lastCallsOf(List<String> names) {
+    Map<String, String> calls = new TreeMap<>();
+    for (Node node : cluster.nodes()) {
+      SystemCalls.of(node)
+          .filter(any -> names.contains(node.name()))
+          .flatMap(SystemCalls::lastRareCall)
+          .ifPresent(call -> calls.put(node.name(), call));
+    }
+    return calls;
   }
 
   /**

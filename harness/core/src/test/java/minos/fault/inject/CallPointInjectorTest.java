@@ -75,6 +75,11 @@ class CallPointInjectorTest {
     public void setSteadyLeader(boolean isSteady) {}
 
     @Override
+    public Optional<String> lastRareCall() {
+      return Optional.empty();
+    }
+
+    @Override
     public void release() {}
 
     @Override

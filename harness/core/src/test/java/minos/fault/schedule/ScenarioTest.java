@@ -151,8 +151,14 @@ class ScenarioTest {
     FaultRecord hit = killOf(List.of("n1"));
     FaultRecord miss = killOf(List.of());
 
-    assertEquals(List.of(KILL), schedule.withoutMisses(List.of(miss, hit, miss)).faults());
-    assertEquals(List.of(KILL, CUT), schedule.withoutMisses(List.of(miss, hit, hit)).faults());
+    assertEquals(
+        List.of(KILL.withTimes(500_000_000, OptionalLong.of(1_500_000_000))),
+        schedule.withoutMisses(List.of(miss, hit, miss)).faults());
+    assertEquals(
+        List.of(KILL.fault(), CUT.fault()),
+        schedule.withoutMisses(List.of(miss, hit, hit)).faults().stream()
+            .map(FaultScript.Entry::fault)
+            .toList());
   }
 
   private static FaultRecord killOf(List<String> nodes) {

@@ -181,6 +181,11 @@ public final class CallFaultInjector implements SystemCalls {
   }
 
   @Override
+  public Optional<String> lastRareCall() {
+    return supervisor.lastRareCall();
+  }
+
+  @Override
   public void release() {
     holdingTrap.ifPresent(trap -> supervisor.removeTrap(trap, CallTrap::release));
   }

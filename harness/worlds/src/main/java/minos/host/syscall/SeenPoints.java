@@ -1,8 +1,11 @@
 package minos.host.syscall;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -17,9 +20,13 @@ import minos.cluster.SeenErrorPath.Occasion;
  * lock of the {@link Supervisor}, and read without it.
  */
 final class SeenPoints {
+  /** Enough for the calls that other threads make on the log while one thread is between two. */
+  private static final int LATEST_MAX = 20;
+
   private final Map<String, Occasion> occasions = new ConcurrentHashMap<>();
   private final Set<String> pointsWithCutWrites = ConcurrentHashMap.newKeySet();
   private final Set<String> sinceStart = new HashSet<>();
+  private final Deque<String> latest = new ArrayDeque<>();
   private final boolean canFailSyncs;
   private volatile ErrorPathCounts counts = new ErrorPathCounts();
   private boolean hasLoadBegun;
@@ -36,15 +43,27 @@ final class SeenPoints {
 
   void beforeStart() {
     sinceStart.clear();
+    latest.clear();
   }
 
   void add(String point) {
+    if (latest.size() == LATEST_MAX) {
+      latest.removeLast();
+    }
+    latest.addFirst(point);
     boolean isRepeat = !sinceStart.add(point);
     if (!hasLoadBegun) {
       occasions.put(point, Occasion.FIRST_START);
     } else if (occasions.get(point) != Occasion.REPEATEDLY) {
       occasions.put(point, isRepeat ? Occasion.REPEATEDLY : Occasion.ONCE_PER_START);
     }
+  }
+
+  /** The latest of the server's last few points that is not on these files. Needs the lock. */
+  Optional<String> latestBeside(String filePattern) {
+    return latest.stream()
+        .filter(it -> !ErrorPath.filePatternOf(it).equals(filePattern))
+        .findFirst();
   }
 
   /** Whether the writes at a point are known to cross the end of a page. */

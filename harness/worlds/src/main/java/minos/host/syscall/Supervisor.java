@@ -289,6 +289,10 @@ public abstract sealed class Supervisor implements AutoCloseable
     isSteadyLeader = steady;
   }
 
+  synchronized Optional<String> lastRareCall() {
+    return points.latestBeside(statistics.busiestFiles());
+  }
+
   SystemCalls.Kinds kindCounts() {
     return statistics.summary();
   }

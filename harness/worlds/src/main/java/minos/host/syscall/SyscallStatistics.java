@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import minos.cluster.ErrorPath;
 import minos.cluster.SystemCalls;
 
 /**
@@ -89,6 +90,14 @@ public final class SyscallStatistics {
 
   synchronized long callCount(String kind) {
     return callsByKind.getOrDefault(kind, 0L);
+  }
+
+  /** The name pattern of the files with the most frequent call, which is nearly always the log. */
+  synchronized String busiestFiles() {
+    return callsByKind.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(it -> ErrorPath.filePatternOf(it.getKey()))
+        .orElse("");
   }
 
   /** Whether there are more name patterns than the basic three: a folder, a log and a term file. */
