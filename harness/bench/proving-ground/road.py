@@ -1,4 +1,4 @@
-"""Measures the road from a failure to a confirmed fix, for bugs of the stores beside this file."""
+"""Measures the road from a failure to a confirmed fix, for bugs of the stores beside this file and of the gallery."""
 
 import argparse
 import json
@@ -33,17 +33,27 @@ class Ended:
 
 @dataclass
 class Failure:
-    """A bug of a store, and the folder that keeps its failed run from one build to the next."""
+    """A bug, and the folder that keeps its failed run from one build to the next."""
 
-    store: str
-    bug: str
+    run_options: list[str]
     folder: Path
+    planted_bug: str = ""
+    # For a store of the gallery: the system with the bug, and the one without it.
+    versions: tuple[str, str] | None = None
+
+    @staticmethod
+    def named(name: str, work: Path) -> "Failure":
+        store, bug, *options = name.split(":", 2)
+        if "@" in store:
+            return Failure(["--system", store, *"".join(options).split()], work / store, versions=(store, bug))
+        nodes = "1" if store == "storage" else "3"
+        return Failure(["--program", str(HERE / store / "minos.yaml"), "--nodes", nodes], work / f"{store}-{bug}", bug)
 
     def minos(self, launcher: str, step: str, *arguments: str, fixed: bool = False) -> Ended:
         began = time.monotonic()
         done = subprocess.run(
             ["timeout", str(SECONDS_MAX), launcher, *arguments],
-            env=os.environ | {"BUG": "" if fixed else self.bug},
+            env=os.environ | {"BUG": "" if fixed else self.planted_bug},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
@@ -54,13 +64,12 @@ class Failure:
 
     def find(self, launcher: str) -> Path | None:
         found = self.folder / "found"
-        nodes = "1" if self.store == "storage" else "3"
         for seed in range(1, SEEDS + 1):
             if failed_run(found):
                 break
             self.minos(
-                launcher, "find", "run", "--program", str(HERE / self.store / "minos.yaml"),
-                "--nodes", nodes, "--seed", str(seed), "--fail-fast", "--check-nodes", "--results", str(found),
+                launcher, "find", "run", *self.run_options,
+                "--seed", str(seed), "--fail-fast", "--check-nodes", "--results", str(found),
             )  # fmt: skip
         return failed_run(found)
 
@@ -81,26 +90,29 @@ class Failure:
             return cells
         stored = json.loads(scenario.read_text())
         cells.append(f"{len(stored['test'].get('script', []))} faults, claims {stored['failed']} of {stored['runs']}")
-        replay = ("replay", str(scenario), *into)
+        replay: tuple[str, ...] = ("replay", str(scenario), *into)
         if "fresh" in steps:
             fresh = self.minos(launcher, "fresh", *replay, "--times", str(FRESH_RUNS))
             rate = re.search(r"(\d+ of \d+) now", fresh.output)
             cells.append(f"fresh {rate[1] if rate else '?'}, {fresh}")
         if "confirm" in steps:
+            if self.versions:
+                fixed = self.folder / "fixed.json"
+                fixed.write_text(scenario.read_text().replace(*self.versions))
+                replay = ("replay", str(fixed), *into)
             cells.append(f"fixed {self.minos(launcher, 'confirm', *replay, fixed=True)}")
         return cells
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("failures", nargs="+", metavar="STORE:BUG")
+    parser.add_argument("failures", nargs="+", metavar="STORE:BUG", help="or SYSTEM@VERSION:FIXED_SYSTEM:OPTIONS")
     parser.add_argument("--minos", default=str(HERE.parents[2] / "minos"), help="the build to measure")
     parser.add_argument("--work", type=Path, required=True, help="keeps the failed runs and all output")
     parser.add_argument("--steps", default="replay,shrink,fresh,confirm")
     options = parser.parse_args()
     for name in options.failures:
-        store, bug = name.split(":")
-        failure = Failure(store, bug, options.work / f"{store}-{bug}")
+        failure = Failure.named(name, options.work)
         failure.folder.mkdir(parents=True, exist_ok=True)
         failed = failure.find(options.minos)
         cells = failure.measure(options.minos, failed, options.steps.split(",")) if failed else ["not found"]
