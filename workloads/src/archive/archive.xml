@@ -34,6 +34,16 @@
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>docs/**</include>
+        <!-- What the manual links to. -->
+        <include>CONTRIBUTING.md</include>
+        <include>action.yml</include>
+        <include>harness/ARCHITECTURE.md</include>
+        <include>harness/bench/proving-ground/README.md</include>
+        <include>harness/core/src/test/resources/minos/outcome/stack/shapes/README.md</include>
+        <include>harness/jepsen/src/bench/compare.clj</include>
+        <include>results/golden/**</include>
+        <include>workloads/src/archive/Dockerfile</include>
+        <include>workloads/stores/**</include>
       </includes>
       <excludes>
         <exclude>docs/example/target/**</exclude>

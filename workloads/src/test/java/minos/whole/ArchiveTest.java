@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -110,6 +112,26 @@ class ArchiveTest {
     String place = home.resolve("minos-results-").toString();
     assertTrue(run.said().contains("results go to " + place), run.said());
     assertTrue(latest.said().contains("1 run"), latest.said());
+  }
+
+  @Test
+  void has_every_file_that_its_manual_links_to() throws IOException {
+    Pattern relativeLink = Pattern.compile("]\\(([^)#:]+)[#)]");
+    List<Path> missing = new ArrayList<>();
+    try (Stream<Path> docs = Files.walk(program.resolve("docs"))) {
+      for (Path page : Stream.concat(docs, Stream.of(program.resolve("README.md"))).toList()) {
+        if (page.toString().endsWith(".md")) {
+          relativeLink
+              .matcher(Files.readString(page))
+              .results()
+              .map(link -> page.resolveSibling(link.group(1)))
+              .filter(Files::notExists)
+              .forEach(missing::add);
+        }
+      }
+    }
+
+    assertEquals(List.of(), missing);
   }
 
   @Test
