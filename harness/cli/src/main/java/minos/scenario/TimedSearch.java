@@ -189,17 +189,19 @@ public final class TimedSearch implements ShrinkSearch {
   /** The trials have kept the smallest run that failed. */
   @Override
   public Smallest finish(RunSchedule reduced) {
-    context.otherFindingCount().set(0);
-    context.rounds().set(0);
     context.isMeasuring().set(true);
-    RealTrials.Result<Optional<FinishedRun>> result = trials.measureResult();
+    RealTrials.Result<Optional<FinishedRun>> result =
+        trials.measureResult(() -> {
+          context.otherFindingCount().set(0);
+          context.rounds().set(0);
+        });
     // As in a replay, a run that another finding has ended has neither failed nor passed. A suite
     // finds other bugs by itself.
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
         result
-            .smallest()
+            .repeated()
             .recording()
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test)),

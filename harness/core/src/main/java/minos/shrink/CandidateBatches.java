@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import minos.run.series.Footprint;
 import minos.run.series.TestRunner;
 import minos.run.series.TestSource;
@@ -33,24 +34,28 @@ final class CandidateBatches<R> {
   /** A schedule, and its run that reproduced the failure. */
   record Failed<R>(RunSchedule candidate, FailedRun<R> run) {}
 
-  /** The runs of some schedules, in order, until enough have failed. */
+  /** The runs of some schedules, in order, until they have shown enough. */
   final class Batch implements TestSource<ScheduleExecution<R>, Ending<R>, RuntimeException> {
     final List<Failed<R>> failed = new ArrayList<>();
     int startedRuns;
     int passedRuns;
     private final Iterator<Reduction> schedules;
-    private final int failuresMax;
+    private final Predicate<Batch> isEnough;
     private final IdentityHashMap<ScheduleExecution<R>, Reduction> candidates =
         new IdentityHashMap<>();
 
-    Batch(Iterator<Reduction> schedules, int failuresMax) {
+    Batch(Iterator<Reduction> schedules, Predicate<Batch> isEnough) {
       this.schedules = schedules;
-      this.failuresMax = failuresMax;
+      this.isEnough = isEnough;
+    }
+
+    boolean hasFailure() {
+      return !failed.isEmpty();
     }
 
     @Override
     public Optional<ScheduleExecution<R>> next(List<ScheduleExecution<R>> active) {
-      if (failed.size() >= failuresMax
+      if (isEnough.test(this)
           || !schedules.hasNext()
           || active.size() >= parallelMax
           || !runner.hasRoom(footprint, active.size())) {
@@ -80,7 +85,7 @@ final class CandidateBatches<R> {
         case Ending.Aborted<R> aborted ->
             parallelMax = aborted.wasCancelled() ? parallelMax : Math.max(1, concurrentRuns / 2);
       }
-      if (failed.size() >= failuresMax) {
+      if (isEnough.test(this)) {
         candidates.keySet().forEach(ScheduleExecution::cancel);
       }
       listener.onRunEnded(candidate.description(), candidate.schedule(), ending);
@@ -117,12 +122,12 @@ final class CandidateBatches<R> {
   }
 
   /**
-   * Runs schedules in order until enough have failed, then cancels the rest.
+   * Runs schedules in order until they have shown enough, then cancels the rest.
    *
    * @param reserveNanos how long before the end of the budget to stop
    */
-  Batch run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
-    Batch batch = new Batch(schedules, failuresMax);
+  Batch run(Iterator<Reduction> schedules, Predicate<Batch> isEnough, long reserveNanos) {
+    Batch batch = new Batch(schedules, isEnough);
     runner.within(Duration.ofNanos(runner.remainingNanos() - reserveNanos)).run(batch);
     return batch;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.run.series.Footprint;
@@ -73,12 +74,17 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * The smallest run that has failed, and how many of its repeats failed too.
+   * The smallest run that has failed, and how often its scenario has.
    *
+   * @param repeated a failed run of the scenario: the smallest, or one with a generated load
    * @param sufficientLoad a time of generated load in which nearly every run would fail
    */
   public record Result<R>(
-      FailedRun<R> smallest, int repeats, int failedRepeats, Optional<Duration> sufficientLoad) {}
+      FailedRun<R> smallest,
+      FailedRun<R> repeated,
+      int repeats,
+      int failedRepeats,
+      Optional<Duration> sufficientLoad) {}
 
   /**
    * Creates the trials for a recorded failure.
@@ -158,7 +164,8 @@ public final class RealTrials<R> implements Trials {
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
-          new ArrayList<>(runs.run(attempts, /* failuresMax= */ 1, reservedNanos()).failed);
+          new ArrayList<>(
+              runs.run(attempts, CandidateBatches.Batch::hasFailure, reservedNanos()).failed);
       // Prefer earlier candidates.
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
@@ -216,7 +223,11 @@ public final class RealTrials<R> implements Trials {
         Stream.concat(luckyRun.stream(), Stream.of(failure))
             .min(Comparator.comparingLong(FailedRun::failedAtNanos));
     CandidateBatches<R>.Batch batch =
-        repeat(failure.schedule(), /* times= */ 2, /* failuresMax= */ 1, reservedNanos());
+        repeat(
+            failure.schedule(),
+            /* times= */ 2,
+            CandidateBatches.Batch::hasFailure,
+            reservedNanos());
     if (batch.failed.isEmpty()) {
       return false;
     }
@@ -234,7 +245,10 @@ public final class RealTrials<R> implements Trials {
   }
 
   private CandidateBatches<R>.Batch repeat(
-      RunSchedule schedule, int times, int failuresMax, long reserveNanos) {
+      RunSchedule schedule,
+      int times,
+      Predicate<CandidateBatches<R>.Batch> isEnough,
+      long reserveNanos) {
     int usedSeeds = runs.finishedRuns();
     return runs.run(
         IntStream.rangeClosed(1, times)
@@ -244,7 +258,7 @@ public final class RealTrials<R> implements Trials {
               return reseed("the same again", schedule, seedOffset);
             })
             .iterator(),
-        failuresMax,
+        isEnough,
         reserveNanos);
   }
 
@@ -253,46 +267,72 @@ public final class RealTrials<R> implements Trials {
         Math.clamp((long) (mttfFactor * meanNanosToFailure), LOAD_MIN.toNanos(), max.toNanos()));
   }
 
-  /** Measures how often the smallest run fails, in the time that is left. */
-  public Result<R> measureResult() {
+  /**
+   * Measures how often the smallest run fails, in the time that is left.
+   *
+   * @param beforeRepeats runs before the repeats that count
+   */
+  public Result<R> measureResult(Runnable beforeRepeats) {
     if (luckyRun.isEmpty()) {
-      return new Result<>(recorded, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
+      return new Result<>(
+          recorded, recorded, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
     }
     if (!hasReproduced()) {
       smallest = luckyRun.get();
       meanNanosToFailure = Math.max(meanNanosToFailure, smallest.failedAtNanos());
     }
-    RunSchedule smallestSchedule = smallest.schedule();
-    // A failing run stops early, so a longer load only slows down passing runs.
-    RunSchedule finalSchedule =
-        smallestSchedule.generatedLoadDuration().isEmpty()
-            ? smallestSchedule
-            : smallestSchedule.withGeneratedLoad(
-                loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
-                    .plusNanos(smallestSchedule.endNanos())
-                    .plus(LOAD_MIN)
-                    .truncatedTo(ChronoUnit.SECONDS));
+    beforeRepeats.run();
+    RunSchedule schedule = smallest.schedule();
+    if (schedule.generatedLoadDuration().isPresent()) {
+      return measureUnderLoad(schedule);
+    }
+    // The same few operations win a race only now and then. If the original load has failed soon,
+    // its many operations fail more often.
+    boolean hasBetterLoad = RESULT_MTTF_FACTOR * recorded.failedAtNanos() <= LOAD_MAX.toNanos();
     CandidateBatches<R>.Batch batch =
         repeat(
-            finalSchedule,
+            schedule,
             RESULT_REPEATS,
-            /* failuresMax= */ Integer.MAX_VALUE,
+            it -> hasBetterLoad && it.passedRuns > 0,
             /* reserveNanos= */ 0);
-    FailedRun<R> reportedRun =
-        smallestSchedule.generatedLoadDuration().isEmpty()
-            ? smallest
-            : batch.failed.stream()
-                .map(CandidateBatches.Failed::run)
-                .min(Comparator.comparingLong(FailedRun::failedAtNanos))
-                .orElse(smallest);
+    if (!hasBetterLoad || batch.passedRuns == 0 || runner.isOver()) {
+      return new Result<>(
+          smallest, smallest, batch.startedRuns, batch.failed.size(), Optional.empty());
+    }
+    beforeRepeats.run();
+    meanNanosToFailure = recorded.failedAtNanos();
+    RunSchedule original = recorded.schedule();
+    return measureUnderLoad(
+        original
+            .truncatedAt(recorded.failedAtNanos())
+            .asRounds(original.clientCount(), Duration.ZERO));
+  }
+
+  private Result<R> measureUnderLoad(RunSchedule rounds) {
+    // A failing run stops early, so a longer load only slows down passing runs.
+    Duration load =
+        loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
+            .plusNanos(rounds.endNanos())
+            .plus(LOAD_MIN)
+            .truncatedTo(ChronoUnit.SECONDS);
+    RunSchedule schedule = rounds.withGeneratedLoad(load);
+    CandidateBatches<R>.Batch batch =
+        repeat(schedule, RESULT_REPEATS, /* isEnough= */ any -> false, /* reserveNanos= */ 0);
+    FailedRun<R> quickest =
+        batch.failed.stream()
+            .map(CandidateBatches.Failed::run)
+            .min(Comparator.comparingLong(FailedRun::failedAtNanos))
+            .orElse(smallest);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
     return new Result<>(
-        reportedRun,
+        smallest.schedule().generatedLoadDuration().isPresent() ? quickest : smallest,
+        quickest,
         batch.startedRuns,
         batch.failed.size(),
-        finalSchedule
+        quickest
+            .schedule()
             .generatedLoadDuration()
-            .map(measured -> sufficientLoad(batch, finalSchedule, measured)));
+            .map(any -> sufficientLoad(batch, schedule, load)));
   }
 
   /**

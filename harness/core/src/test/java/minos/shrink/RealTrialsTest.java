@@ -281,6 +281,23 @@ class RealTrialsTest {
     assertEquals(4, result.smallest().schedule().faults().size());
   }
 
+  @Test
+  void takes_the_original_load_for_the_scenario_if_the_few_operations_of_a_race_also_pass() {
+    RunSchedule quick = WHOLE.withFaults(List.of()).mapTimes(nanos -> nanos / 10);
+    AtomicInteger races = new AtomicInteger();
+    Predicate<RunSchedule> fails =
+        it ->
+            it.generatedLoadDuration().isPresent()
+                || (isStale(it) && races.incrementAndGet() % 3 > 0);
+
+    RealTrials.Result<String> result =
+        shrinkWith(LONG, quick, true, schedule -> new Immediate(schedule, fails));
+
+    assertEquals(2, result.smallest().schedule().operationCount());
+    assertEquals(6, result.repeated().schedule().clientCount());
+    assertEquals(10, result.failedRepeats());
+  }
+
   private static RunSchedule fiveKills() {
     return WHOLE.withFaults(
         List.of(kill("n3", 0), kill("n1", 4), kill("n2", 5), kill("n1", 7), kill("n2", 8)));
@@ -394,7 +411,7 @@ class RealTrialsTest {
             listener);
     RunSchedule unused =
         new Shrinker(whole, trials, false, true, (what, before, after, count) -> {}).run();
-    return trials.measureResult();
+    return trials.measureResult(() -> {});
   }
 
   /** A run that takes no time. */
