@@ -20,11 +20,6 @@ final class NearestFaults {
    */
   private static final List<Integer> FAULT_COUNTS = List.of(4, 8, 16, Integer.MAX_VALUE);
 
-  /**
-   * A server that cannot start shows that in the healing of its last crash, or of the next fault.
-   */
-  private static final int CRASHES_AT_FAILURE = 2;
-
   /** Time for clients to write before the first fault, and to notice the last fault. */
   private static final long MARGIN_NANOS = 500_000_000;
 
@@ -48,17 +43,6 @@ final class NearestFaults {
             .map(fault -> healedNoLaterThan(failedAtNanos + MARGIN_NANOS, fault))
             .toList();
     RunSchedule load = run.schedule().withGeneratedLoad(loadDuration);
-    // Replicas hide what one crash does to the files, unless the server cannot start.
-    boolean mayOneCrashSuffice = run.schedule().nodeCount() == 1 || run.contradiction().isEmpty();
-    Stream<Reduction> atCall =
-        nearestFirst.stream()
-            .limit(mayOneCrashSuffice ? CRASHES_AT_FAILURE : 0)
-            .flatMap(fault -> RecordedSchedules.atItsLastCall(fault, run.history()).stream())
-            .limit(1)
-            .map(fault ->
-                new Reduction(
-                    "the nearest crash, at the system call that it met",
-                    load.withFaults(shortenGaps(List.of(fault)))));
     Stream<Reduction> asRecorded =
         FAULT_COUNTS.stream()
             .map(count -> Math.min(count, nearestFirst.size()))
@@ -69,7 +53,7 @@ final class NearestFaults {
                         ? "all faults before the contradiction"
                         : "the %d faults nearest to the contradiction".formatted(count),
                     load.withFaults(shortenGaps(nearestFirst.subList(0, count)))));
-    return Stream.concat(atCall, asRecorded).toList();
+    return Stream.concat(LuckyCrash.atItsCall(run, loadDuration).stream(), asRecorded).toList();
   }
 
   /** Heals the faults that are still active soon after the given time. */

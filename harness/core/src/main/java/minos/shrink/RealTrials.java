@@ -170,7 +170,10 @@ public final class RealTrials<R> implements Trials {
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
-        if (acceptIfReproducible(failure.run())) {
+        luckyRun =
+            Stream.concat(luckyRun.stream(), Stream.of(failure.run()))
+                .min(Comparator.comparingLong(FailedRun::failedAtNanos));
+        if (acceptAtItsCall(failure.run()) || acceptIfReproducible(failure.run())) {
           return Optional.of(
               new Failure(normalized.indexOf(normalize(failure.candidate())), smallest.schedule()));
         }
@@ -214,14 +217,27 @@ public final class RealTrials<R> implements Trials {
     return new Reduction(description, schedule.withSeed(schedule.seed() + seedOffset));
   }
 
+  /** The first trial that fails may show the call that the recorded run does not. */
+  private boolean acceptAtItsCall(FailedRun<R> failure) {
+    List<Reduction> aimed =
+        LuckyCrash.atItsCall(failure, Duration.ZERO)
+            .filter(
+                any -> !hasReproduced() && failure.schedule().generatedLoadDuration().isPresent())
+            .map(this::withTrialTiming)
+            .stream()
+            .toList();
+    return runs
+        .run(aimed.iterator(), CandidateBatches.Batch::hasFailure, reservedNanos())
+        .failed
+        .stream()
+        .anyMatch(it -> acceptIfReproducible(it.run()));
+  }
+
   /**
    * Accepts a run as the smallest if it fails again. Otherwise one lucky failure would leave all
    * further time to the reductions of a schedule that hardly ever fails.
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
-    luckyRun =
-        Stream.concat(luckyRun.stream(), Stream.of(failure))
-            .min(Comparator.comparingLong(FailedRun::failedAtNanos));
     CandidateBatches<R>.Batch batch =
         repeat(
             failure.schedule(),

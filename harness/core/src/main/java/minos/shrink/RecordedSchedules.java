@@ -2,16 +2,10 @@ package minos.shrink;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent;
-import minos.fault.BuiltInFaultType;
-import minos.fault.Fault;
-import minos.fault.FaultValue;
-import minos.fault.NodeChange;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
@@ -108,40 +102,6 @@ public final class RecordedSchedules {
     return fault.lastingUntil(events);
   }
 
-  /**
-   * Aims a kill or a power loss at the system call that it met by luck, since its time would rarely
-   * meet that call again. Empty if it met none.
-   */
-  static Optional<FaultScript.Entry> atItsLastCall(FaultScript.Entry fault, History history) {
-    return history.ops().stream()
-        .filter(op -> op.isByNemesis() && op.f().equals(fault.fault().operation().f()))
-        .filter(op -> op.time() >= fault.startNanos() && op.extra().containsKey("evidence"))
-        .findFirst()
-        .flatMap(op ->
-            op.extra().get(Fault.LAST_CALLS) instanceof Map<?, ?> calls
-                ? calls.entrySet().stream().findFirst()
-                : Optional.empty())
-        .map(call -> {
-          String kind = String.valueOf(call.getValue());
-          boolean losesPower = fault.fault().type().losesPowerImmediately();
-          // A power loss holds all syncs back, so the last one had not happened.
-          CallPoint point =
-              new CallPoint(
-                  kind,
-                  /* isAfterCall= */ !(losesPower && kind.startsWith("fsync ")),
-                  /* holdMillis= */ 0,
-                  losesPower ? CallPoint.Action.POWER_LOSS : CallPoint.Action.KILL,
-                  // A kind names the previous call on its file, unless it is the first since a
-                  // start.
-                  kind.contains(" after ") ? CallPoint.Timing.NOW : CallPoint.Timing.AFTER_RESTART);
-          String node = String.valueOf(call.getKey());
-          return fault.withFault(
-              new Fault.Resolved(
-                  Fault.onNodes(BuiltInFaultType.ofCallAction(point.action()), List.of(node)),
-                  new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point)))));
-        });
-  }
-
   private static Optional<String> leaderIn(Op op) {
     return op.isByNemesis() && op.f().equals(Op.LEADERS) && op.value() instanceof List<?> leaders
         ? leaders.stream().findFirst().map(String::valueOf)
@@ -149,7 +109,7 @@ public final class RecordedSchedules {
   }
 
   /** Annotates a fault with the last leader that was reported before it began. */
-  private static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
+  static FaultScript.Entry withLeader(FaultScript.Entry fault, History history) {
     Optional<String> leader = fault.leader();
     for (Op op : history.ops()) {
       if (op.time() <= fault.startNanos() && leaderIn(op).isPresent()) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
@@ -72,45 +71,5 @@ class RecordedEventsTest {
             .map(StoreEvent.Kind::label)
             .sorted()
             .collect(Collectors.joining(" ")));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "kill, fsync MANIFEST after write, after 'fsync MANIFEST after write'; hold 0 ms; kill",
-    "power-loss, create MANIFEST, restart; after 'create MANIFEST'; hold 0 ms; power loss",
-    "power-loss, fsync . after rename, before 'fsync . after rename'; hold 0 ms; power loss"
-  })
-  void is_aimed_at_the_system_call_that_it_has_met(String type, String call, String aim) {
-    Fault crash =
-        Fault.Resolved.fromStored(Fault.byLabel(type + "-one").orElseThrow(), List.of("n1"));
-    List<String> evidence = List.of("n1: GONE");
-    History history =
-        new History(
-            List.of(
-                crashOp(
-                    0,
-                    crash,
-                    Map.of("evidence", evidence, Fault.LAST_CALLS, Map.of("n1", "unlink old"))),
-                crashOp(1, crash, Map.of()),
-                crashOp(
-                    2, crash, Map.of("evidence", evidence, Fault.LAST_CALLS, Map.of("n1", call))),
-                crashOp(3, crash, Map.of("evidence", evidence)),
-                crashOp(
-                    4,
-                    crash,
-                    Map.of("evidence", evidence, Fault.LAST_CALLS, Map.of("n1", "unlink later")))));
-    LongFunction<Optional<Object>> aimFrom =
-        nanos ->
-            RecordedSchedules.atItsLastCall(
-                    new FaultScript.Entry(crash, nanos, OptionalLong.empty()), history)
-                .map(it -> ((Fault.Resolved) it.fault()).value().storedForm());
-
-    assertEquals(Optional.of(Map.of("n1", aim)), aimFrom.apply(1));
-    assertEquals(Optional.empty(), aimFrom.apply(3));
-  }
-
-  private static Op crashOp(long nanos, Fault crash, Map<String, Object> fields) {
-    return new Op(
-        nanos, nanos, Op.NEMESIS, Op.Type.INFO, crash.operation().f(), null, null, fields);
   }
 }
