@@ -10,13 +10,20 @@ import minos.history.read.event.HistoryAssembler;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 import minos.history.read.text.TextInput;
+import minos.history.read.text.Token;
 
 /**
  * The fast path for common rows: integers, lists of them and plain words in the standard columns,
  * and nothing in the others. Leaves all other rows to {@link CsvHistoryReader}.
  */
 final class FastCsvParser {
-  private static final List<String> LITERALS = List.of("nil", "null", "true", "false");
+  private static final Token[] LITERALS = {
+    FastScanner.NIL, FastScanner.NULL, FastScanner.TRUE, FastScanner.FALSE
+  };
+  private static final Token CARRIAGE_RETURN = new Token("\r");
+  private static final Token LIST_START = new Token("\"[");
+  private static final Token COMMA = new Token(",");
+  private static final Token LIST_END = new Token("]\"");
 
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
@@ -62,7 +69,7 @@ final class FastCsvParser {
         default -> {}
       }
     }
-    scanner.tryConsume("\r");
+    scanner.tryConsume(CARRIAGE_RETURN);
     scanner.expect('\n');
     if (!scanner.canParseFast || process > Integer.MAX_VALUE) {
       return Outcome.NEEDS_SLOW_PARSER;
@@ -76,14 +83,14 @@ final class FastCsvParser {
     if (scanner.nextIs(separator) || scanner.nextIs('\n') || scanner.nextIs('\r')) {
       return Values.NIL;
     }
-    if (!scanner.tryConsume("\"[")) {
+    if (!scanner.tryConsume(LIST_START)) {
       return isLetterNext() ? readWord() : scanner.readNumber();
     }
     int start = scanner.beginList();
     do {
-      scanner.addElement(scanner.tryConsume("null") ? Values.NIL : scanner.readNumber());
-    } while (scanner.canParseFast && scanner.tryConsume(","));
-    scanner.canParseFast &= scanner.tryConsume("]\"");
+      scanner.addElement(scanner.tryConsume(FastScanner.NULL) ? Values.NIL : scanner.readNumber());
+    } while (scanner.canParseFast && scanner.tryConsume(COMMA));
+    scanner.canParseFast &= scanner.tryConsume(LIST_END);
     return scanner.endList(start);
   }
 
@@ -91,8 +98,8 @@ final class FastCsvParser {
   private int readWord() {
     int start = scanner.position;
     scanner.canParseFast &= isLetterNext();
-    for (int at = 0; at < LITERALS.size(); at++) {
-      scanner.canParseFast &= !scanner.tryConsume(LITERALS.get(at));
+    for (Token literal : LITERALS) {
+      scanner.canParseFast &= !scanner.tryConsume(literal);
     }
     while (isLetterNext() || isNextIn('0', '9') || scanner.nextIs('-')) {
       scanner.position++;

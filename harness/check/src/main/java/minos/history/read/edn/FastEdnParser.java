@@ -8,6 +8,7 @@ import minos.history.read.event.HistoryAssembler;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 import minos.history.read.text.TextInput;
+import minos.history.read.text.Token;
 
 /**
  * The fast path for common EDN ops: no extra fields, and only numbers, strings and lists as values.
@@ -15,6 +16,7 @@ import minos.history.read.text.TextInput;
  * FastScanner#canParseFast}.
  */
 final class FastEdnParser {
+  private static final Token MINUS_ONE = new Token("-1");
 
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
@@ -114,7 +116,7 @@ final class FastEdnParser {
 
   /** Skips -1, Jepsen's marker for a missing index or time. */
   private boolean trySkipMinusOne() {
-    boolean skipped = scanner.tryConsume("-1");
+    boolean skipped = scanner.tryConsume(MINUS_ONE);
     if (skipped) {
       requireDelimiter();
     }
@@ -128,13 +130,15 @@ final class FastEdnParser {
   }
 
   private void skipBlanks() {
-    while (scanner.position < scanner.end && isBlank(scanner.bytes[scanner.position])) {
-      scanner.position++;
+    int at = scanner.position;
+    while (at < scanner.end && isBlank(scanner.bytes[at])) {
+      at++;
     }
+    scanner.position = at;
   }
 
   private static boolean isBlank(byte c) {
-    return c == ' ' || c == ',' || c == '\n' || c == '\r' || c == '\t';
+    return c <= ',' && (c == ' ' || c == ',' || c == '\n' || c == '\r' || c == '\t');
   }
 
   private static boolean isDelimiter(byte c) {
@@ -180,9 +184,9 @@ final class FastEdnParser {
       case '"' -> readString();
       case '[' -> readList(depthLeft);
       case ':' -> readKeyword(depthLeft);
-      case 'n' -> checkDelimited(scanner.readLiteral("nil", Values.NIL));
-      case 't' -> checkDelimited(scanner.readLiteral("true", values.of(true)));
-      case 'f' -> checkDelimited(scanner.readLiteral("false", values.of(false)));
+      case 'n' -> checkDelimited(scanner.readLiteral(FastScanner.NIL, Values.NIL));
+      case 't' -> checkDelimited(scanner.readLiteral(FastScanner.TRUE, values.of(true)));
+      case 'f' -> checkDelimited(scanner.readLiteral(FastScanner.FALSE, values.of(false)));
       default -> checkDelimited(scanner.readNumber());
     };
   }

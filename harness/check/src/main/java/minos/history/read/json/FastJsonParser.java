@@ -1,5 +1,6 @@
 package minos.history.read.json;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +11,8 @@ import minos.history.read.event.EventNumbering;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
+import minos.history.read.text.Token;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for common JSON lines: no escapes or fractions, and at most one extra field.
@@ -33,6 +36,12 @@ final class FastJsonParser {
 
   /** A bit mask of the fields seen in any op so far. */
   private int seenFields;
+
+  /** By the position of the field; a ninth one would repeat a field, which ends the line. */
+  private final @Nullable Gap[] gaps = new Gap[9];
+
+  /** The text between two values, and the field that it names. */
+  private record Gap(Token text, int field) {}
 
   FastJsonParser(HistoryAssembler assembler) {
     this.assembler = assembler;
@@ -65,9 +74,9 @@ final class FastJsonParser {
     int value = Values.NIL;
     int extra = Values.NIL;
     int presentFields = 0;
-    scanner.expect('{');
+    int count = 0;
     do {
-      int field = readFieldName();
+      int field = readUpToValue(count++);
       boolean isDuplicate = (presentFields & field) != 0;
       scanner.canParseFast &= !isDuplicate;
       presentFields |= field;
@@ -82,24 +91,42 @@ final class FastJsonParser {
         case EXTRA_FIELD -> extra = readExtraField();
         default -> scanner.canParseFast = false;
       }
-    } while (scanner.canParseFast && readCommaOrClose());
+    } while (scanner.canParseFast && !scanner.nextIs('}'));
+    scanner.expect('}');
     boolean isComplete =
         scanner.position == scanner.end
             && (presentFields & FastScanner.REQUIRED_FIELDS) == FastScanner.REQUIRED_FIELDS;
     if (!scanner.canParseFast || !isComplete || process > Integer.MAX_VALUE) {
+      Arrays.fill(gaps, null); // A known one may have matched only the beginning of a wider gap.
       return Outcome.NEEDS_SLOW_PARSER;
     }
     seenFields |= presentFields;
     return assembler.add(index, time, (int) process, type, f, key, value, extra);
   }
 
-  /** Returns true after a comma, and false after the closing brace. */
-  private boolean readCommaOrClose() {
-    boolean hasMore = tryComma();
-    if (!hasMore) {
-      scanner.expect('}');
+  /**
+   * Reads what precedes a value, such as {@code ,"time":}, and returns the bit of its field. That
+   * text is nearly always the same as in the line before.
+   *
+   * @param number how many fields the line had so far
+   */
+  private int readUpToValue(int number) {
+    Gap known = gaps[number];
+    if (known != null && scanner.tryConsume(known.text)) {
+      return known.field;
     }
-    return hasMore;
+    int start = scanner.position;
+    if (number == 0) {
+      scanner.expect('{');
+    } else {
+      scanner.canParseFast &= tryComma();
+    }
+    int field = readFieldName();
+    boolean isStandard = scanner.canParseFast && field != EXTRA_FIELD;
+    if (isStandard && scanner.position - start <= Token.LENGTH_MAX) {
+      gaps[number] = new Gap(new Token(scanner.bytes, start, scanner.position), field);
+    }
+    return field;
   }
 
   /** Reads a comma and the blanks after it, if it comes next. */
@@ -185,9 +212,9 @@ final class FastJsonParser {
     }
     return switch (scanner.bytes[scanner.position]) {
       case '"' -> scanner.readString();
-      case 'n' -> scanner.readLiteral("null", Values.NIL);
-      case 't' -> scanner.readLiteral("true", assembler.values().of(true));
-      case 'f' -> scanner.readLiteral("false", assembler.values().of(false));
+      case 'n' -> scanner.readLiteral(FastScanner.NULL, Values.NIL);
+      case 't' -> scanner.readLiteral(FastScanner.TRUE, assembler.values().of(true));
+      case 'f' -> scanner.readLiteral(FastScanner.FALSE, assembler.values().of(false));
       case '[' -> readList(depthLeft);
       default -> scanner.readNumber();
     };

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import minos.history.Op;
 import minos.history.Values;
+import minos.history.format.CsvSyntax;
 
 /**
  * Reads "plain" values directly from bytes: ASCII strings without escapes, and integers of up to 18
@@ -26,6 +27,19 @@ public final class FastScanner {
   public static final int KEY = 32;
   public static final int VALUE = 64;
   public static final int REQUIRED_FIELDS = PROCESS | TYPE | F;
+
+  public static final Token NULL = new Token("null");
+  public static final Token NIL = new Token("nil");
+  public static final Token TRUE = new Token("true");
+  public static final Token FALSE = new Token("false");
+
+  /** In the order of their bits. */
+  private static final Token[] FIELD_NAMES =
+      CsvSyntax.COLUMNS.stream().map(Token::new).toArray(Token[]::new);
+
+  private static final Op.Type[] TYPES = Op.Type.values();
+  private static final Token[] TYPE_NAMES =
+      Arrays.stream(TYPES).map(type -> new Token(type.label())).toArray(Token[]::new);
 
   private static final int DIGITS_MAX = 18;
   private static final int INITIAL_CAPACITY = 64;
@@ -50,6 +64,7 @@ public final class FastScanner {
   private int[] elements = new int[INITIAL_CAPACITY];
 
   private int elementCount;
+  private int lastField;
 
   public FastScanner(Values values) {
     this.values = values;
@@ -80,59 +95,38 @@ public final class FastScanner {
     }
   }
 
-  /** Reads a word if it comes next. */
-  public boolean tryConsume(String word) {
-    int length = word.length();
-    if (position + length > end) {
-      return false;
-    }
-    for (int i = 0; i < length; i++) {
-      if (bytes[position + i] != word.charAt(i)) {
-        return false;
-      }
-    }
-    position += length;
-    return true;
+  /** Reads a token if it comes next. */
+  public boolean tryConsume(Token token) {
+    boolean isNext = position + token.length <= end && token.isAt(bytes, position);
+    position += isNext ? token.length : 0;
+    return isNext;
   }
 
   /** Reads the name of a standard field; returns its bit, or 0 if no such name comes next. */
   public int readFieldBit() {
-    if (position + 2 >= end) {
-      return 0;
+    // Fields usually come in the standard order, so begin after the last one.
+    for (int tries = 0; tries < FIELD_NAMES.length; tries++) {
+      lastField = lastField + 1 < FIELD_NAMES.length ? lastField + 1 : 0;
+      if (tryConsume(FIELD_NAMES[lastField])) {
+        return 1 << lastField;
+      }
     }
-    return switch (bytes[position]) {
-      case 'i' -> tryConsumeField("index", INDEX);
-      case 't' ->
-          bytes[position + 1] == 'i'
-              ? tryConsumeField("time", TIME)
-              : tryConsumeField("type", TYPE);
-      case 'p' -> tryConsumeField("process", PROCESS);
-      case 'f' -> tryConsumeField("f", F);
-      case 'k' -> tryConsumeField("key", KEY);
-      case 'v' -> tryConsumeField("value", VALUE);
-      default -> 0;
-    };
-  }
-
-  private int tryConsumeField(String name, int bit) {
-    return tryConsume(name) ? bit : 0;
+    return 0;
   }
 
   /** Reads invoke, ok, info or fail. */
   public Op.Type readType() {
-    if (tryConsume("invoke")) {
-      return Op.Type.INVOKE;
-    } else if (tryConsume("ok")) {
-      return Op.Type.OK;
-    } else if (tryConsume("info")) {
-      return Op.Type.INFO;
+    for (int type = 0; type < TYPES.length; type++) {
+      if (tryConsume(TYPE_NAMES[type])) {
+        return TYPES[type];
+      }
     }
-    canParseFast &= tryConsume("fail");
+    canParseFast = false;
     return Op.Type.FAIL;
   }
 
   /** Expects a word such as {@code true}, and returns the given id of its value. */
-  public int readLiteral(String word, int valueId) {
+  public int readLiteral(Token word, int valueId) {
     canParseFast &= tryConsume(word);
     return valueId;
   }
@@ -141,8 +135,12 @@ public final class FastScanner {
     int start = position;
     int next = position;
     long number = 0;
-    while (next < end && bytes[next] >= '0' && bytes[next] <= '9') {
-      number = 10 * number + (bytes[next++] - '0');
+    for (; next < end; next++) {
+      char digit = (char) (bytes[next] - '0');
+      if (digit > 9) {
+        break;
+      }
+      number = 10 * number + digit;
     }
     position = next;
     int digits = next - start;
@@ -186,11 +184,12 @@ public final class FastScanner {
   public int readString() {
     expect('"');
     int start = position;
-    while (position < end && bytes[position] != '"') {
-      // Bytes outside ASCII are negative, so they fail the first test, too.
-      canParseFast &= bytes[position] >= ' ' && bytes[position] != '\\';
-      position++;
+    int next = start;
+    // Bytes outside ASCII are negative, so they end the loop, too.
+    while (next < end && bytes[next] >= ' ' && bytes[next] != '"' && bytes[next] != '\\') {
+      next++;
     }
+    position = next;
     int length = position - start;
     expect('"');
     return internString(start, length);
@@ -204,6 +203,7 @@ public final class FastScanner {
   /** A cache from the bytes of strings to their value ids. */
   private final class StringCache {
     private static final int CAPACITY = 1 << 10;
+    private static final int HASHED_BYTES = 16;
 
     private final byte[][] cachedBytes = new byte[CAPACITY][];
     private final int[] valueIds = new int[CAPACITY];
@@ -212,8 +212,9 @@ public final class FastScanner {
      * Returns a string's value id. A hash collision evicts the older entry, which bounds memory.
      */
     int of(byte[] buffer, int start, int length) {
+      // Long strings, such as the reads of a string that grows, differ at their ends.
       int hash = length;
-      for (int i = start; i < start + length; i++) {
+      for (int i = start + Math.max(0, length - HASHED_BYTES); i < start + length; i++) {
         hash = 31 * hash + buffer[i];
       }
       int slot = (hash ^ (hash >>> 10)) & (CAPACITY - 1);

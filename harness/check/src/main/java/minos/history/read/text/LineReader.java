@@ -8,6 +8,7 @@ import minos.history.format.MalformedHistoryException;
 /** Reads a file line by line as bytes, without copying them. */
 public final class LineReader {
   private static final int CHUNK_BYTES = 1 << 16;
+  private static final long EACH_BYTE = 0x0101010101010101L;
 
   private LineReader() {}
 
@@ -69,11 +70,15 @@ public final class LineReader {
    * replacement.
    */
   public static int findNewline(byte[] bytes, int from, int end) {
-    int at = from;
-    while (at < end && bytes[at] != '\n') {
-      at++;
+    for (int at = from; at < end; at += Long.BYTES) {
+      long word = Token.wordAt(bytes, at) ^ ('\n' * EACH_BYTE);
+      // The lowest bit that is set here lies in the first byte that is zero.
+      long zeros = (word - EACH_BYTE) & ~word & (0x80 * EACH_BYTE);
+      if (zeros != 0) {
+        return Math.min(end, at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE);
+      }
     }
-    return at;
+    return end;
   }
 
   /** The length of the UTF-8 byte-order mark at a position; 0 if there is none. */

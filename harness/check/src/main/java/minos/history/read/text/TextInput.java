@@ -200,11 +200,11 @@ public final class TextInput {
 
   /** Continues at the position where the fast scanner stopped. */
   public void advanceTo(int end) {
-    for (int i = position; i < end; i++) {
-      if (buffer[i] == '\n') {
-        line++;
-        lineStart = bufferOffset + i + 1;
-      }
+    for (int at = LineReader.findNewline(buffer, position, end);
+        at < end;
+        at = LineReader.findNewline(buffer, at + 1, end)) {
+      line++;
+      lineStart = bufferOffset + at + 1;
     }
     position = end;
   }
