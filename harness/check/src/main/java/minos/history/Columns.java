@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -271,9 +273,24 @@ public final class Columns {
         furtherFields(event));
   }
 
+  /** False if no event of a client has extra fields. */
+  public boolean mayHaveFurtherFields() {
+    return builder.hasExtras();
+  }
+
   /** The extra fields of an event, as in {@link Op#extra}. */
   public Map<String, Object> furtherFields(int event) {
-    return builder.fields(builder.extra(event));
+    return builder.hasExtras() ? builder.fields(builder.extra(event)) : Map.of();
+  }
+
+  /** The names of all extra fields, also those of the nemesis. */
+  public SortedSet<String> furtherFieldNames() {
+    SortedSet<String> names = new TreeSet<>();
+    builder.nemesisOps.forEach(op -> names.addAll(op.extra().keySet()));
+    for (int event = 0; builder.hasExtras() && event < events(); event++) {
+      names.addAll(furtherFields(event).keySet());
+    }
+    return names;
   }
 
   /** When an event happened, in nanoseconds since the run began. */

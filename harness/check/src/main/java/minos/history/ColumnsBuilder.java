@@ -20,7 +20,7 @@ public final class ColumnsBuilder {
   final Values values = new Values();
   DenseNumbering keys = new DenseNumbering();
   final DenseNumbering operationNames = new DenseNumbering();
-  final DenseNumbering processes = new DenseNumbering();
+  DenseNumbering processes = new DenseNumbering();
   // The columns with one entry per operation; the methods of Columns describe them.
   int size;
   int[] process;
@@ -77,6 +77,23 @@ public final class ColumnsBuilder {
     processStates = new int[operations];
   }
 
+  /**
+   * A builder for the rest of this history, which keeps only the invocations that are still open.
+   * No event can be added to this one afterwards.
+   */
+  public ColumnsBuilder continuation() {
+    ColumnsBuilder next = new ColumnsBuilder();
+    next.processes = processes;
+    next.processStates = processStates;
+    for (int operation : Indices.where(size, it -> outcome[it] == Columns.OPEN)) {
+      processStates[process[operation]] = IDLE;
+      next.addOrThrow(columns().operation(operation).invocation());
+    }
+    next.lastIndex = lastIndex;
+    next.lastTime = lastTime;
+    return next;
+  }
+
   /** A view of the events so far. */
   public Columns columns() {
     return new Columns(this);
@@ -97,6 +114,10 @@ public final class ColumnsBuilder {
 
   long index(int event) {
     return indices.length == 0 ? event : indices[event];
+  }
+
+  boolean hasExtras() {
+    return extras.length > 0;
   }
 
   int extra(int event) {
@@ -346,6 +367,11 @@ public final class ColumnsBuilder {
     int lastOfProcess = size - 1;
     while (lastOfProcess >= 0 && processes.key(process[lastOfProcess]) != op.process()) {
       lastOfProcess--;
+    }
+    if (lastOfProcess < 0
+        && !op.isByNemesis()
+        && processStates[indexOfProcess(op.process())] == CRASHED) {
+      return "process %d has ended with an info before this continuation".formatted(op.process());
     }
     if (lastOfProcess >= 0 && isOpenOrInfo(lastOfProcess)) {
       Operation before = columns.operation(lastOfProcess);

@@ -11,15 +11,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import minos.check.Budget;
 import minos.check.Limits;
 import minos.cli.options.HistoryFieldsOption;
 import minos.cli.options.OutputFile;
-import minos.history.Columns;
 import minos.history.convert.ExportTarget;
 import minos.history.convert.HistoryConverter;
+import minos.history.convert.HistoryConverter.Conversion;
 import minos.history.convert.NotRepresentableException;
+import minos.history.format.FieldNames;
 import minos.history.format.HistoryFormat;
 import minos.history.read.LoadedHistory;
 import minos.history.read.jepsen.JepsenRunFolder;
@@ -103,8 +105,8 @@ final class ConvertCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException {
     Optional<ExportTarget> tool = Optional.ofNullable(targetFormat).flatMap(ExportTarget::named);
-    // Of the tools, only Elle gets a file. The others get a folder, and leave the printer unused.
-    HistoryPrinter printer = tool.isPresent() ? HistoryConverter::writeForElle : printer(format());
+    Optional<HistoryFormat> format = tool.isPresent() ? Optional.empty() : Optional.of(format());
+    // Of the tools, only Elle gets a file.
     boolean writesFolder = tool.isPresent() && tool.get() != ExportTarget.ELLE;
     if (writesFolder && output.equals(STDIO_ARGUMENT)) {
       throw new BadArguments(
@@ -122,26 +124,20 @@ final class ConvertCommand implements Callable<Integer> {
                     Path.of(output),
                     OutputFile.Kind.CONVERTED_HISTORY,
                     List.of(Path.of(input))));
-    LoadedHistory loaded = load();
-    loaded.warnings().forEach(warning -> console.complain("warning: " + warning));
-    if (!loaded.columns().hasRealTime()) {
-      throw new BadArguments(
-          input + " has only the order within each session, which none of the formats can express");
-    }
-    requireOneVerdict(loaded);
     try {
-      List<String> lossNotes;
+      List<String> notes;
       if (writesFolder) {
-        lossNotes =
-            ExportFolderWriter.write(
-                loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output));
-      } else if (file.isEmpty()) {
-        lossNotes = writeToStdout(loaded, printer);
+        LoadedHistory loaded = load();
+        notes =
+            withNotesOf(
+                loaded,
+                ExportFolderWriter.write(
+                    loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output)));
       } else {
-        lossNotes = writeToFile(loaded, printer, file.get());
+        Conversion conversion = prepare(format);
+        notes = file.isEmpty() ? writeToStdout(conversion) : writeToFile(conversion, file.get());
       }
-      loaded.notes().forEach(note -> console.complain("note: " + input + ": " + note));
-      lossNotes.forEach(note -> console.complain("note: " + note));
+      notes.forEach(note -> console.complain("note: " + note));
       return ExitCode.VALID;
     } catch (NotRepresentableException e) {
       throw new BadArguments(input + ": " + e.getMessage());
@@ -160,13 +156,39 @@ final class ConvertCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints a history, and returns notes on any information lost. */
-  private interface HistoryPrinter {
-    List<String> print(Columns columns, Writer out) throws IOException, NotRepresentableException;
+  /** Without a format, the conversion is for Elle. */
+  private Conversion prepare(Optional<HistoryFormat> format)
+      throws BadArguments, FileAccessException {
+    Optional<Conversion> inPieces = format.isPresent() ? inPieces(format.get()) : Optional.empty();
+    if (inPieces.isPresent()) {
+      return inPieces.get();
+    }
+    LoadedHistory loaded = load();
+    return out ->
+        withNotesOf(
+            loaded,
+            format.isPresent()
+                ? HistoryConverter.write(loaded.columns(), format.get(), out)
+                : HistoryConverter.writeForElle(loaded.columns(), out));
   }
 
-  private static HistoryPrinter printer(HistoryFormat format) {
-    return (columns, out) -> HistoryConverter.write(columns, format, out);
+  private Optional<Conversion> inPieces(HistoryFormat format) throws BadArguments {
+    FieldNames names = fields.names();
+    boolean isPlainFile =
+        !input.equals(STDIO_ARGUMENT)
+            && Files.isRegularFile(inputFile())
+            && names.customNames().isEmpty()
+            && names.readings().isEmpty();
+    try {
+      return isPlainFile ? HistoryConverter.inPieces(inputFile(), format) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The loader says what is wrong with the file.
+    }
+  }
+
+  private List<String> withNotesOf(LoadedHistory loaded, List<String> losses) {
+    return Stream.concat(loaded.notes().stream().map(note -> input + ": " + note), losses.stream())
+        .toList();
   }
 
   private HistoryFormat format() throws BadArguments {
@@ -183,28 +205,37 @@ final class ConvertCommand implements Callable<Integer> {
   }
 
   private LoadedHistory load() throws BadArguments, FileAccessException {
-    Path path = Path.of(input);
-    Path file = Files.isDirectory(path) ? historyFile(path) : path;
     HistoryLoader loader = new HistoryLoader(lenient, fields.names());
-    if (input.equals(STDIO_ARGUMENT)) {
-      return loader.loadStandardInput();
+    boolean isStandardInput = input.equals(STDIO_ARGUMENT);
+    BadArguments.unless(
+        isStandardInput || Files.exists(inputFile()),
+        "cannot read " + inputFile() + ": no such file");
+    LoadedHistory loaded = isStandardInput ? loader.loadStandardInput() : loader.load(inputFile());
+    loaded.warnings().forEach(warning -> console.complain("warning: " + warning));
+    if (!loaded.columns().hasRealTime()) {
+      throw new BadArguments(
+          input + " has only the order within each session, which none of the formats can express");
     }
-    BadArguments.unless(Files.exists(file), "cannot read " + file + ": no such file");
-    return loader.load(file);
+    requireOneVerdict(loaded);
+    return loaded;
   }
 
-  /** Returns the history file in the folder of a Minos or Jepsen run. */
-  private static Path historyFile(Path folder) {
+  /** The input, or the history file in it if it is the folder of a Minos or Jepsen run. */
+  private Path inputFile() {
+    Path folder = Path.of(input);
+    if (!Files.isDirectory(folder)) {
+      return folder;
+    }
     Path minosHistory = new RunFolder(folder).historyFile();
     return Files.exists(minosHistory)
         ? minosHistory
         : JepsenRunFolder.historyFile(folder).orElse(minosHistory);
   }
 
-  private List<String> writeToStdout(LoadedHistory loaded, HistoryPrinter printer)
+  private List<String> writeToStdout(Conversion conversion)
       throws FileAccessException, NotRepresentableException {
     try {
-      List<String> notes = printer.print(loaded.columns(), console.out());
+      List<String> notes = conversion.writeTo(console.out());
       console.out().flush();
       return notes;
     } catch (IOException e) {
@@ -213,14 +244,14 @@ final class ConvertCommand implements Callable<Integer> {
   }
 
   /** Writes to a temporary file first, so that the target is never incomplete. */
-  private List<String> writeToFile(LoadedHistory loaded, HistoryPrinter printer, OutputFile target)
+  private List<String> writeToFile(Conversion conversion, OutputFile target)
       throws FileAccessException, NotRepresentableException {
     Path tempFile = Path.of(output + "." + ProcessHandle.current().pid() + ".part");
     try {
       if (target.isStream()) {
-        return write(loaded, printer, target.open());
+        return write(conversion, target.open());
       }
-      List<String> notes = write(loaded, printer, Files.newOutputStream(tempFile));
+      List<String> notes = write(conversion, Files.newOutputStream(tempFile));
       target.replaceWith(tempFile);
       return notes;
     } catch (IOException e) {
@@ -230,12 +261,12 @@ final class ConvertCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> write(LoadedHistory loaded, HistoryPrinter printer, OutputStream file)
+  private List<String> write(Conversion conversion, OutputStream file)
       throws IOException, NotRepresentableException {
     try (file;
         OutputStream bytes = output.endsWith(".gz") ? new GZIPOutputStream(file) : file;
         Writer writer = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
-      return printer.print(loaded.columns(), writer);
+      return conversion.writeTo(writer);
     }
   }
 }

@@ -130,6 +130,7 @@ public final class CallsByObject {
   public Set<Mismatch> mismatches(int key) {
     Set<Mismatch> present = EnumSet.noneOf(Mismatch.class);
     if (MismatchCalls.isKnownTo(model)
+        && columns.mayHaveFurtherFields()
         && operations(key).anyMatch(op -> CountedMismatches.POSSIBLE.includes(columns, op))) {
       operations(key)
           .dropWhile(op -> keepsInitialState(model, op))

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.TreeSet;
-import minos.history.Columns;
+import java.util.SortedSet;
 import minos.history.Op;
 import minos.history.format.CsvSyntax;
 import minos.history.write.JsonLines;
@@ -22,10 +21,8 @@ final class CsvWriter implements OpWriter {
   private final JsonLines json = new JsonLines();
   private final StringBuilder row = new StringBuilder();
 
-  CsvWriter(Columns columns) {
-    TreeSet<String> names = new TreeSet<>();
-    columns.<RuntimeException>forEachOp(op -> names.addAll(op.extra().keySet()));
-    extraColumns = List.copyOf(names);
+  CsvWriter(SortedSet<String> furtherFields) {
+    extraColumns = List.copyOf(furtherFields);
   }
 
   @Override

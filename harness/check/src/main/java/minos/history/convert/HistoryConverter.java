@@ -3,14 +3,83 @@ package minos.history.convert;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import minos.history.Columns;
 import minos.history.format.HistoryFormat;
+import minos.history.read.HistoryPieces;
 import minos.history.write.JsonLines;
 
 /** Writes histories in any format, and returns notes about what the format cannot express. */
 public final class HistoryConverter {
+  private static final int PIECE_BYTES = 1 << 19;
+
   private HistoryConverter() {}
+
+  /** A conversion that is ready to be written. */
+  public interface Conversion {
+    /**
+     * Writes all ops without flushing.
+     *
+     * @return a note for each conversion of values, and each kind of information that was lost
+     */
+    List<String> writeTo(Writer out) throws IOException, NotRepresentableException;
+  }
+
+  /**
+   * Prepares a conversion whose memory does not grow with the file; empty if the file or the format
+   * needs the whole history. Reads the file a first time, since the first line that is written
+   * depends on all the others.
+   */
+  public static Optional<Conversion> inPieces(Path file, HistoryFormat format) throws IOException {
+    return inPieces(file, format, PIECE_BYTES);
+  }
+
+  static Optional<Conversion> inPieces(Path file, HistoryFormat format, int pieceBytes)
+      throws IOException {
+    // Porcupine's kv leaves out an invocation if its completion is a failure.
+    if (format == HistoryFormat.KV || Files.size(file) <= pieceBytes) {
+      return Optional.empty();
+    }
+    Set<EdnKeyStyle> keyStyles = EnumSet.noneOf(EdnKeyStyle.class);
+    SortedSet<String> fields = new TreeSet<>();
+    return HistoryPieces.<RuntimeException>read(
+            file,
+            pieceBytes,
+            (piece, firstIndex) -> {
+              keyStyles.add(EdnKeyStyle.of(piece));
+              fields.addAll(piece.furtherFieldNames());
+              return keyStyles.size() == 1;
+            })
+        .map(notes ->
+            out -> {
+              ConversionLosses losses = new ConversionLosses();
+              OpWriter writer = writer(format, keyStyles.iterator().next(), fields, losses);
+              out.write(writer.header());
+              HistoryPieces.<NotRepresentableException>read(
+                      file,
+                      pieceBytes,
+                      (piece, firstIndex) -> {
+                        writeLines(
+                            piece, op -> op.index() < firstIndex ? "" : writer.line(op), out);
+                        return keyStyles.contains(EdnKeyStyle.of(piece))
+                            && fields.containsAll(piece.furtherFieldNames());
+                      })
+                  .filter(notes::equals)
+                  .orElseThrow(() -> new IOException(file + " has changed while it was read"));
+              return Stream.concat(
+                      notes.stream().map(note -> file + ": " + note),
+                      losses.notes(format.title()).stream())
+                  .toList();
+            });
+  }
 
   /**
    * Writes all ops without flushing.
@@ -21,7 +90,11 @@ public final class HistoryConverter {
   public static List<String> write(Columns columns, HistoryFormat format, Writer out)
       throws IOException, NotRepresentableException {
     ConversionLosses losses = new ConversionLosses();
-    write(columns, writer(columns, format, losses), out);
+    OpWriter writer =
+        format == HistoryFormat.KV
+            ? new PorcupineKvWriter(columns, losses)
+            : writer(format, EdnKeyStyle.of(columns), columns.furtherFieldNames(), losses);
+    write(columns, writer, out);
     return losses.notes(format.title());
   }
 
@@ -41,6 +114,12 @@ public final class HistoryConverter {
   static void write(Columns columns, OpWriter writer, Writer out)
       throws IOException, NotRepresentableException {
     out.write(writer.header());
+    writeLines(columns, writer, out);
+    out.write(writer.footer());
+  }
+
+  private static void writeLines(Columns columns, OpWriter writer, Writer out)
+      throws IOException, NotRepresentableException {
     try {
       columns.<NotRepresentableException>forEachOp(op -> {
         try {
@@ -52,16 +131,19 @@ public final class HistoryConverter {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    out.write(writer.footer());
   }
 
-  private static OpWriter writer(Columns columns, HistoryFormat format, ConversionLosses losses) {
+  private static OpWriter writer(
+      HistoryFormat format,
+      EdnKeyStyle keyStyle,
+      SortedSet<String> fields,
+      ConversionLosses losses) {
     return switch (format) {
       case JSON_LINES -> new JsonLines()::lineWithNewline;
-      case EDN -> new EdnWriter(EdnKeyStyle.of(columns), EdnNameStyle.STRINGS, losses);
-      case JEPSEN_LOG -> new JepsenLogWriter(EdnKeyStyle.of(columns), losses);
-      case KV -> new PorcupineKvWriter(columns, losses);
-      case CSV -> new CsvWriter(columns);
+      case EDN -> new EdnWriter(keyStyle, EdnNameStyle.STRINGS, losses);
+      case JEPSEN_LOG -> new JepsenLogWriter(keyStyle, losses);
+      case KV -> throw new IllegalArgumentException("kv needs the whole history");
+      case CSV -> new CsvWriter(fields);
     };
   }
 }

@@ -85,6 +85,28 @@ final class HistoryPostProcessor {
         : OutcomeFlags.apply(builder, problems, names);
   }
 
+  /**
+   * Post-processes a piece of a history with standard names; empty if a conversion would have to
+   * see the other pieces. Every rule of {@link #process} that compares operations needs a condition
+   * here, unless it leaves a warning, an ambiguity or a note in each piece to which it applies.
+   */
+  static Optional<Columns> processPiece(
+      HistoryAssembler piece, InvalidInputHandler problems, List<String> notes) {
+    Columns recorded = piece.builder().columns();
+    Values values = piece.values();
+    boolean needsOtherPieces =
+        piece.hasEarlyCompletions()
+            || (!piece.numbering().hasTimes() && recorded.mayHaveFurtherFields())
+            || problems.unterminatedValue().isPresent()
+            || values.hasMapWithKey(RecordedArgument.EXPECTED_VALUE_NAMES)
+            || MisplacedValues.areLacking(recorded)
+            || (!piece.hasKeyField() && values.hasMapWithKey(KEY_NAMES));
+    return needsOtherPieces
+        ? Optional.empty()
+        : Optional.of(process(piece, problems, FieldNames.DEFAULT, notes))
+            .filter(columns -> !OutcomeFlags.hasComparedOperations(piece.builder()));
+  }
+
   /** A cut in the last value shows only if the history has a value that it can have been. */
   private static void reportIfTruncated(String text, Values values, InvalidInputHandler problems) {
     if (IntStream.range(Values.NIL + 1, values.size())

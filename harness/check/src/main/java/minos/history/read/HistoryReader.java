@@ -68,7 +68,8 @@ public final class HistoryReader {
   public static ReadResult readMinosHistory(InputStream in, String fileName)
       throws IOException, MalformedHistoryException {
     InvalidInputHandler problems = new InvalidInputHandler(fileName, /* lenient= */ false);
-    HistoryAssembler assembler = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
+    HistoryAssembler assembler =
+        JsonLinesReader.load(in, new HistoryAssembler(), problems, FieldNames.DEFAULT);
     History history =
         EventOrder.apply(assembler, problems, FieldNames.DEFAULT, new ArrayList<>())
             .builder()
@@ -145,7 +146,8 @@ public final class HistoryReader {
       FieldNames recording = names.recordingMatches(matched);
       InvalidInputHandler problems = new InvalidInputHandler(fileName, lenient);
       List<String> notes = new ArrayList<>();
-      HistoryAssembler assembler = parse(decompressToUtf8(in), problems, recording, notes);
+      HistoryAssembler assembler =
+          parse(decompressToUtf8(in), new HistoryAssembler(), problems, recording, notes);
       Columns columns = HistoryPostProcessor.process(assembler, problems, recording, notes);
       LoadedHistory loaded = LoadedHistory.of(columns, problems, notes, names, source);
       return loaded.columns().size() == 0
@@ -196,12 +198,17 @@ public final class HistoryReader {
         isGzip ? new BufferedInputStream(new GZIPInputStream(raw), PEEK_BYTES) : raw);
   }
 
-  private static HistoryAssembler parse(
-      BufferedInputStream text, InvalidInputHandler problems, FieldNames names, List<String> notes)
+  /** Returns the events: in {@code events}, if the format has one after the other. */
+  static HistoryAssembler parse(
+      BufferedInputStream text,
+      HistoryAssembler events,
+      InvalidInputHandler problems,
+      FieldNames names,
+      List<String> notes)
       throws IOException, MalformedHistoryException {
     byte[] rawHead = peek(text, PEEK_BYTES);
     if (JsonLinesReader.beginsWithEvent(rawHead, names)) {
-      return JsonLinesReader.load(text, problems, names);
+      return JsonLinesReader.load(text, events, problems, names);
     }
     if (JepsenRunFolder.isBinary(rawHead, problems.file())) {
       throw malformedFile(
@@ -232,10 +239,10 @@ public final class HistoryReader {
     Optional<CsvHeader> csvHeader = CsvHeader.find(head, names);
     HistoryFormat format = csvHeader.isPresent() ? HistoryFormat.CSV : detectFormat(head);
     return switch (format) {
-      case JSON_LINES -> loadJson(in, JsonShape.of(head, names), problems, names);
-      case EDN, KV -> EdnHistoryReader.load(in, problems, names, notes);
+      case JSON_LINES -> loadJson(in, JsonShape.of(head, names), events, problems, names);
+      case EDN, KV -> EdnHistoryReader.load(in, events, problems, names, notes);
       case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
-      case CSV -> CsvHistoryReader.load(in, csvHeader.orElseThrow(), problems, names);
+      case CSV -> CsvHistoryReader.load(in, csvHeader.orElseThrow(), events, problems, names);
     };
   }
 
@@ -246,10 +253,14 @@ public final class HistoryReader {
   }
 
   private static HistoryAssembler loadJson(
-      InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
+      InputStream in,
+      JsonShape shape,
+      HistoryAssembler events,
+      InvalidInputHandler problems,
+      FieldNames names)
       throws IOException, MalformedHistoryException {
     return switch (shape.kind()) {
-      case LINES, NONE -> JsonLinesReader.load(in, problems, names);
+      case LINES, NONE -> JsonLinesReader.load(in, events, problems, names);
       case EVENTS -> JsonDocumentReader.readEvents(in, shape, problems, names);
       case OPERATIONS -> JsonDocumentReader.readOperations(in, shape, problems, names);
       case SESSIONS -> JsonDocumentReader.readSessions(in, shape, problems);
@@ -311,7 +322,7 @@ public final class HistoryReader {
         && isJsonObject(head, at + 1);
   }
 
-  private static byte[] peek(BufferedInputStream in, int bytes) throws IOException {
+  static byte[] peek(BufferedInputStream in, int bytes) throws IOException {
     in.mark(bytes);
     byte[] head = in.readNBytes(bytes);
     in.reset();

@@ -55,6 +55,11 @@ final class MisplacedValues {
     return warning;
   }
 
+  /** Whether {@link #repair} looks for values. */
+  static boolean areLacking(Columns columns) {
+    return allLackValues(columns, WRITES) || allLackValues(columns, Set.of("remove"));
+  }
+
   /** Whether there are operations with these names, and none has an argument. */
   private static boolean allLackValues(Columns columns, Set<String> names) {
     boolean hasAny = false;

@@ -73,6 +73,13 @@ public final class OutcomeFlags {
         : builder.columns();
   }
 
+  /** Whether the outcome of an operation may have depended on other operations. */
+  static boolean hasComparedOperations(ColumnsBuilder builder) {
+    return builder.values().hasMapWithKey(FLAGS)
+        || (builder.values().find(false) != Values.NONE
+            && REFUSABLE.stream().anyMatch(builder::hasOperationNamed));
+  }
+
   private Columns apply(InvalidInputHandler problems, FieldNames names) {
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.isOk(operation) || columns.isFailed(operation)) {
@@ -216,8 +223,9 @@ public final class OutcomeFlags {
       if (!isEcho && CasAnswer.normalize(values.get(result)) instanceof Boolean swapped) {
         builder.setValue(completion, values.of(swapped));
       }
-      if (columns.furtherFields(completion).keySet().stream()
-          .noneMatch(name -> mayAnswerByName.computeIfAbsent(name, CasAnswer::mayBeIn))) {
+      if (!columns.mayHaveFurtherFields()
+          || columns.furtherFields(completion).keySet().stream()
+              .noneMatch(name -> mayAnswerByName.computeIfAbsent(name, CasAnswer::mayBeIn))) {
         continue;
       }
       Map<String, Object> fields = new TreeMap<>(columns.furtherFields(completion));

@@ -19,7 +19,6 @@ import minos.model.KeyValue;
 import minos.model.Models;
 import minos.model.MultiRegister;
 import minos.model.OldValueStore;
-import minos.model.OneValue;
 import minos.model.VersionedKeyValue;
 import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +40,11 @@ public record IgnoredResults(Columns columns) {
       case VersionedKeyValue model -> Optional.empty();
       case EtcdStore store -> findSuccessfulCall(call -> !EtcdCalls.isFullyCheckable(call));
       case AddAndGetCounter counter -> Optional.empty();
-      case OldValueStore store -> findUnusedUpdateResult(call -> returnsOldValue(store, call));
-      case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
-      case Elements set -> findUnusedUpdateResult(ModelInference::returnsChangedFlag);
-      default -> findAnyUpdateResult();
+      case OldValueStore store ->
+          findResultOfOtherUpdate(f -> new KeyValue().deed(f).orElse(null) == store.updateKind());
+      case FencedLock lock -> findResultOfOtherUpdate("acquire"::equals);
+      case Elements set -> findInformativeUpdate(call -> !ModelInference.returnsChangedFlag(call));
+      default -> findResultOfOtherUpdate(f -> false);
     };
   }
 
@@ -57,7 +57,7 @@ public record IgnoredResults(Columns columns) {
     boolean usesUpdateResults = name.equals("monotonic");
     Set<String> receiving = Set.of("watch", "final-watch", "fetch");
     Optional<String> unusedResult =
-        findUnusedUpdateResult(call -> usesUpdateResults || receiving.contains(call.f()));
+        findResultOfOtherUpdate(f -> usesUpdateResults || receiving.contains(f));
     return switch (name) {
       case "dirty-read", "sequential" -> unusedResult.or(this::findUnwrittenValue);
       case "unique-ids" -> unusedResult.or(() -> findSuccessfulCall(call -> call.result() == null));
@@ -84,12 +84,6 @@ public record IgnoredResults(Columns columns) {
         .matches("(?is)false|.*(err|fail|time.?out|unknown|refus|reject|abort|conflict).*");
   }
 
-  private static boolean returnsOldValue(OldValueStore store, Call call) {
-    OneValue.Deed operationKind = new KeyValue().deed(call.f()).orElse(null);
-    OneValue.Deed kindThatReturnsOldValue = store.updateKind();
-    return operationKind == kindThatReturnsOldValue;
-  }
-
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
     return describeFirst(
         columns
@@ -99,18 +93,14 @@ public record IgnoredResults(Columns columns) {
                 columns.isOk(operation) && isIgnored.test(Call.of(columns.operation(operation)))));
   }
 
-  /** Finds any update with an informative result, for models that verify no such result. */
-  private Optional<String> findAnyUpdateResult() {
-    return findUnusedUpdateResult(/* isUsed= */ call -> false);
-  }
-
   /**
    * Finds an update whose result carries information that the model or check does not use.
    *
-   * @param isUsed whether the model or check verifies the result of this update
+   * @param isUsed whether the model or check verifies the results of the updates with this name
    */
-  private Optional<String> findUnusedUpdateResult(Predicate<Call> isUsed) {
-    return findInformativeUpdate(isUsed.negate());
+  private Optional<String> findResultOfOtherUpdate(Predicate<String> isUsed) {
+    List<String> names = UpdateResults.UPDATE_NAMES.stream().filter(isUsed.negate()).toList();
+    return describeFirst(UpdateResults.of(columns, names).informativeUpdates().stream());
   }
 
   /** Finds a matching update that returned neither its argument nor a mere acknowledgement. */

@@ -82,7 +82,7 @@ public final class UnusedInput {
 
   private static Set<String> unusedFields(Columns columns) {
     Set<String> names = new TreeSet<>();
-    for (int event = 0; event < columns.events(); event++) {
+    for (int event = 0; columns.mayHaveFurtherFields() && event < columns.events(); event++) {
       Map<String, Object> fields = columns.furtherFields(event);
       if (fields.isEmpty()) {
         continue;

@@ -49,7 +49,7 @@ public final class CsvHistoryReader {
   private static final Set<String> NUMBER_FIELDS =
       Set.of("index", "time", "process", "call", "return");
 
-  private final HistoryAssembler assembler = new HistoryAssembler();
+  private final HistoryAssembler assembler;
 
   private final InvalidInputHandler problems;
   private final TextInput input;
@@ -72,7 +72,12 @@ public final class CsvHistoryReader {
   private boolean hasParsedRow;
 
   private CsvHistoryReader(
-      InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
+      InputStream in,
+      char separator,
+      HistoryAssembler assembler,
+      InvalidInputHandler problems,
+      FieldNames fields) {
+    this.assembler = assembler;
     this.problems = problems;
     this.fieldNames = fields;
     this.input = new TextInput(in, problems.file());
@@ -82,9 +87,14 @@ public final class CsvHistoryReader {
   }
 
   public static HistoryAssembler load(
-      InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fieldNames)
+      InputStream in,
+      CsvHeader header,
+      HistoryAssembler assembler,
+      InvalidInputHandler problems,
+      FieldNames fieldNames)
       throws IOException, MalformedHistoryException {
-    CsvHistoryReader reader = new CsvHistoryReader(in, header.separator(), problems, fieldNames);
+    CsvHistoryReader reader =
+        new CsvHistoryReader(in, header.separator(), assembler, problems, fieldNames);
     for (int row = 0; row < header.rowsAbove(); row++) {
       reader.rows.skipLine();
     }

@@ -40,18 +40,22 @@ public final class EdnHistoryReader {
   private final EdnReader edn;
   private final InvalidInputHandler problems;
   private final FieldNames names;
-  private final HistoryAssembler assembler = new HistoryAssembler();
-  private final EdnValueConverter converter = new EdnValueConverter(assembler.values());
-  private final FastEdnParser fastParser = new FastEdnParser(assembler, converter);
+  private final HistoryAssembler assembler;
+  private final EdnValueConverter converter;
+  private final FastEdnParser fastParser;
 
   /** Whether transactions lack {@code :f}, as in Elle's examples. */
   private boolean hasTransactionsWithoutF;
 
-  private EdnHistoryReader(InputStream in, InvalidInputHandler problems, FieldNames names) {
+  private EdnHistoryReader(
+      InputStream in, HistoryAssembler assembler, InvalidInputHandler problems, FieldNames names) {
     this.names = names;
     this.in = new TextInput(in, problems.file());
     this.edn = new EdnReader(this.in);
     this.problems = problems;
+    this.assembler = assembler;
+    this.converter = new EdnValueConverter(assembler.values());
+    this.fastParser = new FastEdnParser(assembler, converter);
   }
 
   /**
@@ -60,9 +64,13 @@ public final class EdnHistoryReader {
    * @param notes receives a description of each conversion
    */
   public static HistoryAssembler load(
-      InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
+      InputStream in,
+      HistoryAssembler assembler,
+      InvalidInputHandler problems,
+      FieldNames names,
+      List<String> notes)
       throws IOException, MalformedHistoryException {
-    EdnHistoryReader reader = new EdnHistoryReader(in, problems, names);
+    EdnHistoryReader reader = new EdnHistoryReader(in, assembler, problems, names);
     reader.readAll();
     reader.converter.addKeywordNote(notes);
     return reader.assembler;

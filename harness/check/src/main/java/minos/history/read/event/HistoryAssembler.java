@@ -27,8 +27,8 @@ public final class HistoryAssembler {
    */
   private static final int PROCESS_STEP = 1_000_000;
 
-  private final ColumnsBuilder builder = new ColumnsBuilder();
-  private final EventNumbering numbering = new EventNumbering(this::multiplyTimes);
+  private final ColumnsBuilder builder;
+  private final EventNumbering numbering;
 
   /** Maps old to new numbers for processes that invoked again with an operation still open. */
   private final Map<Integer, Integer> renumbered = new HashMap<>();
@@ -50,6 +50,17 @@ public final class HistoryAssembler {
     KNOWN,
     TAKEN_FOR_NANOS,
     TAKEN_FOR_SECONDS
+  }
+
+  public HistoryAssembler() {
+    builder = new ColumnsBuilder();
+    numbering = new EventNumbering(this::multiplyTimes);
+  }
+
+  /** Continues another one; see {@link ColumnsBuilder#continuation}. */
+  public HistoryAssembler(HistoryAssembler earlier) {
+    builder = earlier.builder.continuation();
+    numbering = earlier.numbering;
   }
 
   /** The next candidate for a fresh process number; wraps around, so it is never negative. */

@@ -46,12 +46,12 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
 
   /** Reads a stream into columns. */
   public static HistoryAssembler load(
-      InputStream in, InvalidInputHandler problems, FieldNames names)
+      InputStream in, HistoryAssembler assembler, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
-    JsonLinesReader reader = new JsonLinesReader(new HistoryAssembler(), problems, names);
+    JsonLinesReader reader = new JsonLinesReader(assembler, problems, names);
     LineReader.forEachLine(in, problems.file(), reader);
     reader.finish();
-    return reader.assembler;
+    return assembler;
   }
 
   private JsonLinesReader(
