@@ -78,6 +78,7 @@ class LauncherArchiveTest extends LauncherFixture {
     said(start("", minos, "check"));
     finishTraining(program.resolve("minos-25.0.1-check.aot"));
     assertTrue(said(start("", minos, "check")).contains("minos-25.0.1-check.aot"));
+    assertTrue(said(start("", minos, "check", "--model", "set")).contains("-check.aot"));
     assertTrue(said(start("", minos, "check", "--json")).contains("minos-25.0.1.aot"));
   }
 

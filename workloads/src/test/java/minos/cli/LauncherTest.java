@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -152,8 +153,11 @@ class LauncherTest extends LauncherFixture {
     "trace latest, false",
     "check small, false",
     "check small --model register, false",
+    "check --model register small, false",
+    "check -, true",
+    "convert large out.csv, false",
     "check small --check-budget=1h, true",
-    "check small large, true",
+    "check small stores.yaml, true",
     "check large, true",
     "check opt, true"
   })
@@ -162,7 +166,9 @@ class LauncherTest extends LauncherFixture {
     write("stores.yaml", "defaults: {program: minos.yaml}");
     write("results/simulated/run.json", "  \"in\" : \"sim\",");
     write("results/real/run.json", "  \"in\" : \"process\",");
-    write("large", "x".repeat(3_000_000));
+    try (RandomAccessFile sparse = new RandomAccessFile(home.resolve("large").toFile(), "rw")) {
+      sparse.setLength(250_000_000);
+    }
 
     String said = said(start("", "sh", "-c", unpack().resolve("bin/minos") + " " + command));
 

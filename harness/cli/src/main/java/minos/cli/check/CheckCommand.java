@@ -118,23 +118,22 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /**
-   * Fast path that avoids picocli. Handles {@code FILE... [--model-program COMMAND]}, and returns
-   * empty for other arguments.
+   * Fast path that avoids picocli. Handles files and one of the options that name a model, and
+   * returns empty for other arguments.
    */
   public static Optional<CheckCommand> tryParseWithoutPicocli(
       Console console, InstalledExtensions extensions, List<String> args) {
     CheckCommand command = new CheckCommand(console, extensions);
-    command.arguments = args;
-    int optionIndex = args.size() - 2;
-    boolean endsWithModelProgram =
-        optionIndex > 0
-            && args.get(optionIndex).equals(CheckOptions.MODEL_PROGRAM)
-            && !needsParser(args.getLast());
-    if (endsWithModelProgram) {
-      command.arguments = args.subList(0, optionIndex);
-      command.options.useModelProgram(args.getLast());
+    command.arguments.addAll(args);
+    for (int at = 0; at + 1 < args.size(); at++) {
+      if (!needsParser(args.get(at + 1))
+          && command.options.trySetModel(args.get(at), args.get(at + 1))) {
+        command.arguments.subList(at, at + 2).clear();
+        break;
+      }
     }
-    return command.arguments.stream().anyMatch(CheckCommand::needsParser)
+    return command.arguments.isEmpty()
+            || command.arguments.stream().anyMatch(CheckCommand::needsParser)
         ? Optional.empty()
         : Optional.of(command);
   }

@@ -36,12 +36,13 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code minos check} that choose models, checkers and limits. */
 public final class CheckOptions {
-  public static final String MODEL_PROGRAM = "--model-program";
+  private static final String MODEL = "--model";
+  private static final String MODEL_PROGRAM = "--model-program";
 
   private static final String DEFAULT_PROGRAM_MODEL_NAME = "own";
 
   @Option(
-      names = "--model",
+      names = MODEL,
       paramLabel = "NAME",
       completionCandidates = CompletionCandidates.Models.class,
       description =
@@ -171,8 +172,11 @@ public final class CheckOptions {
     }
   }
 
-  public void useModelProgram(String command) {
-    modelProgram = command;
+  /** Sets {@code --model} or {@code --model-program}; false for any other option. */
+  public boolean trySetModel(String option, String value) {
+    modelName = option.equals(MODEL) ? value : modelName;
+    modelProgram = option.equals(MODEL_PROGRAM) ? value : modelProgram;
+    return option.equals(MODEL) || option.equals(MODEL_PROGRAM);
   }
 
   public boolean hasCustomModel() {
