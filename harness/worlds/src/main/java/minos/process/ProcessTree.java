@@ -6,9 +6,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,15 +212,44 @@ public final class ProcessTree {
 
   /** The ids of the running processes. */
   public List<Long> pids() {
-    return Stream.concat(process.descendants(), Stream.of(process.toHandle()))
-        .filter(ProcessHandle::isAlive)
-        .map(ProcessHandle::pid)
-        .toList();
+    try {
+      List<Long> pids = new ArrayList<>();
+      if (process.isAlive()) {
+        addTree(process.pid(), pids);
+      }
+      return List.copyOf(pids);
+    } catch (IOException e) {
+      return Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+          .filter(ProcessHandle::isAlive)
+          .map(ProcessHandle::pid)
+          .toList();
+    }
   }
 
   /**
-   * Like {@link #pids}, but cached for up to a second, because each lookup scans the whole process
-   * table.
+   * Follows Linux's lists of children, which spares a scan of the whole process table.
+   *
+   * @throws IOException if there are no such lists, or if a process or thread has just ended. A
+   *     list can omit the child that follows such a one
+   */
+  private void addTree(long pid, List<Long> pids) throws IOException {
+    try (DirectoryStream<Path> threads =
+        Files.newDirectoryStream(procFolder.resolve(pid + "/task"))) {
+      for (Path thread : threads) {
+        for (String child : Files.readString(thread.resolve("children")).split(" ", -1)) {
+          if (!child.isEmpty()) {
+            addTree(Long.parseLong(child), pids);
+          }
+        }
+      }
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
+    }
+    pids.add(pid);
+  }
+
+  /**
+   * Like {@link #pids}, but cached for up to a second, because a lookup reads a file per thread.
    */
   List<Long> cachedPids() {
     long ageNanos = clockSinceStart.nanos();

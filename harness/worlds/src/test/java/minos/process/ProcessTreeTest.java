@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import minos.cluster.Node;
 import minos.local.LocalProgram;
 import minos.time.Polling;
@@ -63,6 +64,28 @@ class ProcessTreeTest {
     }
 
     assertTrue(Files.notExists(folder.resolve("seen")));
+  }
+
+  @Test
+  void has_the_ids_of_all_its_descendants_and_none_after_its_end() throws Exception {
+    String script = "sleep 60 & sh -c 'sleep 60 & echo; wait' & wait";
+    LocalProgram command = new LocalProgram(List.of("sh", "-c", script), folder, Map.of());
+    ProcessTree program = ProcessTree.start(command, new ProgramOutput(folder), "n1", false);
+    try {
+      assertEquals('\n', program.stdout().read());
+      ProcessHandle root = ProcessHandle.of(program.pids().getLast()).orElseThrow();
+
+      assertEquals(
+          Stream.concat(Stream.of(root), root.descendants())
+              .map(ProcessHandle::pid)
+              .sorted()
+              .toList(),
+          program.pids().stream().sorted().toList());
+      assertEquals(4, program.pids().size());
+    } finally {
+      program.kill();
+    }
+    assertEquals(List.of(), program.pids());
   }
 
   @Test
