@@ -33,7 +33,7 @@ class ArchitectureTest {
     only("json").mayImport().check(code);
     only("untested").mayImport().check(code);
     only("sighting").mayImport().check(code);
-    only("secret").mayImport().check(code);
+    only("secret").mayImport("text").check(code);
     only("lineage").mayImport("run", "check", "fault", "history").check(code);
     only("outcome").mayImport("check", "history", "text").check(code);
     only("log").mayImport("time").check(code);

@@ -97,18 +97,20 @@ public final class KeywordFilter implements Predicate<String> {
 
   @Override
   public boolean test(String line) {
-    if (words.length == 0) {
-      return false;
-    }
+    return words.length > 0 && indexIn(line, 0) >= 0;
+  }
+
+  /** Where the first keyword at or after an index begins; -1 if there is none. */
+  public int indexIn(String text, int from) {
     char previous = 0;
-    for (int at = 0; at < line.length(); at++) {
-      char current = line.charAt(at);
-      if (keywordPrefixes[pairIndex(previous, current)] && hasWordAt(line, at - 1)) {
-        return true;
+    for (int at = from; at < text.length(); at++) {
+      char current = text.charAt(at);
+      if (keywordPrefixes[pairIndex(previous, current)] && at > from && hasWordAt(text, at - 1)) {
+        return at - 1;
       }
       previous = current;
     }
-    return false;
+    return -1;
   }
 
   private boolean hasWordAt(String line, int at) {

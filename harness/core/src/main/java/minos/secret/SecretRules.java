@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.secret.SecretMatcher.Span;
+import minos.text.KeywordFilter;
 
 /** Tells from names and places which values are secrets. */
 public final class SecretRules {
@@ -85,6 +87,10 @@ public final class SecretRules {
               + VALUE
               + "|://[^/\\s:@]{0,64}:([^/\\s@]{1,128})@");
 
+  /** How each of those begins. The pattern is too slow for every byte of a store's files. */
+  private static final KeywordFilter PRINTED_PASSWORD_STARTS =
+      new KeywordFilter("pass", "secret", "access", "api", "://");
+
   private static final Pattern INVALID_PERCENT_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
   private SecretRules() {}
@@ -140,7 +146,14 @@ public final class SecretRules {
 
   /** Finds the passwords that a server prints with their names; it may have them from any file. */
   static void findPrinted(String output, List<Span> spans) {
-    for (MatchResult match : PRINTED_PASSWORD.matcher(output).results().toList()) {
+    Matcher match = PRINTED_PASSWORD.matcher(output);
+    int next = 0;
+    for (int at; (at = PRINTED_PASSWORD_STARTS.indexIn(output, next)) >= 0; ) {
+      if (!match.region(at, output.length()).lookingAt()) {
+        next = at + 1;
+        continue;
+      }
+      next = match.end();
       int group =
           IntStream.rangeClosed(1, match.groupCount())
               .filter(it -> match.group(it) != null)

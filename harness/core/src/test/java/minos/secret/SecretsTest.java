@@ -31,7 +31,14 @@ class SecretsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"DB_PASSWORD=%s up", "{'api_key': '%s'}", "dial redis://app:%s@db"})
+  @ValueSource(
+      strings = {
+        "DB_PASSWORD=%s up",
+        "{'api_key': '%s'}",
+        "dial redis://app:%s@db",
+        "api passes Secret: %s",
+        "AccessKey=%s"
+      })
   void hides_a_password_that_only_the_server_knows(String format) {
     assertEquals(format.formatted("***"), Secrets.NONE.maskOutput(format.formatted("Zq7xK9pLw2")));
   }
