@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 public final class MarkScanner {
   private static final @Nullable MarkEncoding[] BY_ANCHOR = new MarkEncoding[1 << 16];
 
-  /** The same as one bit for each pair of bytes, which fits the processor's fastest cache. */
-  private static final long[] IS_ANCHOR = new long[BY_ANCHOR.length / Long.SIZE];
+  /** The same in less memory; the pairs that text has fit the processor's fastest cache. */
+  private static final boolean[] IS_ANCHOR = new boolean[BY_ANCHOR.length];
 
   static {
     for (MarkEncoding encoding : MarkEncoding.values()) {
       for (String anchor : encoding.anchors) {
         int pair = (anchor.charAt(0) << Byte.SIZE) | anchor.charAt(1);
         BY_ANCHOR[pair] = encoding;
-        IS_ANCHOR[pair >>> 6] |= 1L << pair;
+        IS_ANCHOR[pair] = true;
       }
     }
   }
@@ -32,16 +32,27 @@ public final class MarkScanner {
   public static void scan(byte[] bytes, IntConsumer receiver) {
     // Preallocated files are mostly zeros, which no anchor contains.
     int firstData = Arrays.mismatch(bytes, ZEROS);
-    int pair = 0;
-    for (int at = firstData < 0 ? bytes.length : firstData; at < bytes.length; at++) {
-      pair = ((pair << Byte.SIZE) | (bytes[at] & 0xff)) & 0xffff;
-      if ((IS_ANCHOR[pair >>> 6] & (1L << pair)) != 0) {
-        int number = Objects.requireNonNull(BY_ANCHOR[pair]).numberAt(bytes, at - 1);
-        if (number != MarkEncoding.NO_MARK) {
-          receiver.accept(number);
-        }
+    int at = firstData < 0 ? bytes.length : firstData;
+    for (at = nextAnchor(bytes, at); at + 1 < bytes.length; at = nextAnchor(bytes, at + 1)) {
+      int pair = (bytes[at] & 0xff) << Byte.SIZE | (bytes[at + 1] & 0xff);
+      int number = Objects.requireNonNull(BY_ANCHOR[pair]).numberAt(bytes, at);
+      if (number != MarkEncoding.NO_MARK) {
+        receiver.accept(number);
       }
     }
+  }
+
+  /** A loop without calls, so that even the first compiler keeps its variables in registers. */
+  private static int nextAnchor(byte[] bytes, int from) {
+    boolean[] isAnchor = IS_ANCHOR;
+    int pair = 0;
+    for (int at = from; at < bytes.length; at++) {
+      pair = (char) (pair << Byte.SIZE | (bytes[at] & 0xff));
+      if (isAnchor[pair]) {
+        return at - 1;
+      }
+    }
+    return bytes.length;
   }
 
   /** Scans the next piece of the stream. */
