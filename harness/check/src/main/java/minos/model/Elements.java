@@ -36,9 +36,7 @@ public record Elements() implements Model<Set<Object>>, CellModel {
     Optional<Boolean> returnedFlag =
         call.known() ? truth(call.f(), element, call.result()) : Optional.empty();
     return switch (call.f()) {
-      case "add" ->
-          stateIfConsistent(
-              returnedFlag, /* expected= */ !isPresent, isPresent ? set : with(set, element));
+      case "add" -> stateIfConsistent(returnedFlag, /* expected= */ !isPresent, with(set, element));
       case "remove" ->
           stateIfConsistent(returnedFlag, isPresent, isPresent ? without(set, element) : set);
       case "contains" -> stateIfConsistent(returnedFlag, isPresent, set);
@@ -92,15 +90,16 @@ public record Elements() implements Model<Set<Object>>, CellModel {
   }
 
   static Set<Object> with(Set<Object> set, Object element) {
-    Set<Object> larger = new HashSet<>(set);
-    larger.add(element);
-    return Set.copyOf(larger);
+    if (set.contains(element)) {
+      return set;
+    }
+    Object[] larger = set.toArray(new Object[set.size() + 1]);
+    larger[set.size()] = element;
+    return Set.of(larger);
   }
 
   private static Set<Object> without(Set<Object> set, Object element) {
-    Set<Object> smaller = new HashSet<>(set);
-    smaller.remove(element);
-    return Set.copyOf(smaller);
+    return Set.of(set.stream().filter(other -> !other.equals(element)).toArray());
   }
 
   @Override

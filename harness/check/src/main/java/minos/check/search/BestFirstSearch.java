@@ -2,11 +2,14 @@ package minos.check.search;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.Set;
 import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for a linearization of an object that is no register. Unlike {@link GoalDirectedSearch},
@@ -43,11 +46,10 @@ final class BestFirstSearch {
   private final SearchMoves moves;
   private final SearchBudget budget;
   private final SearchConfigurationSet seen;
-  private final PriorityQueue<Task> tasks = new PriorityQueue<>();
   private final long[] current;
 
   /** The states that were possible before the return at {@link #furthestReturn}. */
-  private final BitSet statesAtFurthest = new BitSet();
+  private Set<Integer> statesAtFurthest = new HashSet<>();
 
   /** The index of the current event in {@code calls.events()}. */
   private int position;
@@ -55,7 +57,16 @@ final class BestFirstSearch {
   /** The position of the furthest return at which the search has been stuck. */
   private int furthestReturn = -1;
 
-  private int nextSerial;
+  /**
+   * The tasks, in a stack for each priority. The index is the distance from the highest possible
+   * priority. Most tasks are never tried, so a heap would sort them in vain.
+   */
+  private @Nullable Task[] tasks;
+
+  private int taskCount;
+
+  /** No stack before this one has a task. */
+  private int firstStack;
 
   /** The groups of calls to try, in order. */
   private enum CallGroup {
@@ -77,7 +88,7 @@ final class BestFirstSearch {
    * @param from the index of the first call to try
    * @param score the position minus all crash penalties, including the penalty for this choice
    * @param reorderCost the reorder penalties since the search last made progress
-   * @param serial breaks ties: the newest task goes first
+   * @param older the next task of the same priority
    */
   private record Task(
       int entry,
@@ -86,18 +97,7 @@ final class BestFirstSearch {
       int from,
       int score,
       int reorderCost,
-      int serial)
-      implements Comparable<Task> {
-    @Override
-    public int compareTo(Task other) {
-      int byPriority = Integer.compare(other.priority(), priority());
-      return byPriority != 0 ? byPriority : Integer.compare(other.serial, serial);
-    }
-
-    private int priority() {
-      return score - reorderCost;
-    }
-  }
+      @Nullable Task older) {}
 
   BestFirstSearch(SearchMoves moves, SearchBudget budget) {
     this.calls = moves.calls();
@@ -106,6 +106,29 @@ final class BestFirstSearch {
     this.budget = budget;
     this.seen = moves.newConfigurationSet();
     this.current = moves.initialConfiguration();
+    this.tasks = new Task[calls.events().length + OLD_CRASH_PENALTY];
+    this.firstStack = tasks.length;
+  }
+
+  /** Queues choices at the current position. */
+  private void addTask(int entry, CallGroup callGroup, int from, int score, int reorderCost) {
+    int stack = calls.events().length - score + reorderCost;
+    if (stack >= tasks.length) {
+      tasks = Arrays.copyOf(tasks, 2 * stack);
+    }
+    tasks[stack] = new Task(entry, position, callGroup, from, score, reorderCost, tasks[stack]);
+    firstStack = Math.min(firstStack, stack);
+    taskCount++;
+  }
+
+  private Task removeBestTask() {
+    while (tasks[firstStack] == null) {
+      firstStack++;
+    }
+    Task task = Objects.requireNonNull(tasks[firstStack]);
+    tasks[firstStack] = task.older();
+    taskCount--;
+    return task;
   }
 
   /** Returns the order that was found; empty if there is none, or if time or memory ran out. */
@@ -131,16 +154,15 @@ final class BestFirstSearch {
         return new SearchResult.Linearizable();
       }
     }
-    while (!tasks.isEmpty()) {
+    while (taskCount > 0) {
       seen.chargeTo(budget);
       if (!budget.trySpendStep()
-          || !budget.fitsInMemory(
-              seen.bytes() + moves.estimatedBytes() + TASK_BYTES * tasks.size())) {
+          || !budget.fitsInMemory(seen.bytes() + moves.estimatedBytes() + TASK_BYTES * taskCount)) {
         int returnedCount =
             (int) Arrays.stream(calls.events(), 0, furthestReturn).filter(Calls::isReturn).count();
         return new SearchResult.OutOfBudget(calls.callAt(furthestReturn), returnedCount);
       }
-      Task task = tasks.remove();
+      Task task = removeBestTask();
       if (!seen.isLive(task.entry())) {
         continue; // A better configuration has replaced this one.
       }
@@ -150,8 +172,10 @@ final class BestFirstSearch {
         return new SearchResult.Linearizable();
       }
     }
+    BitSet states = new BitSet();
+    statesAtFurthest.forEach(states::set);
     return new SearchResult.NotLinearizable(
-        calls.callAt(furthestReturn), FrontierSearch.describe(statesAtFurthest, transitions));
+        calls.callAt(furthestReturn), FrontierSearch.describe(states, transitions));
   }
 
   /**
@@ -171,7 +195,7 @@ final class BestFirstSearch {
         int score = at - crashPenalty;
         boolean isProgress = at > furthestReturn;
         int cost = isProgress ? 0 : reorderCost;
-        tasks.add(new Task(entry, at, CallGroup.OPEN, /* from= */ 0, score, cost, nextSerial++));
+        addTask(entry, CallGroup.OPEN, /* from= */ 0, score, cost);
       }
       if (!mayReturn) {
         noteDeadEnd();
@@ -185,10 +209,10 @@ final class BestFirstSearch {
   private void noteDeadEnd() {
     if (position > furthestReturn) {
       furthestReturn = position;
-      statesAtFurthest.clear();
+      statesAtFurthest = new HashSet<>(); // Clearing would take as long as the largest set did.
     }
     if (position == furthestReturn) {
-      statesAtFurthest.set(SearchMoves.state(current));
+      statesAtFurthest.add(SearchMoves.state(current));
     }
   }
 
@@ -213,9 +237,7 @@ final class BestFirstSearch {
               : tryCrashedCall(candidateCount - 1 - i, callGroup);
       if (isLinearized) {
         int reorderCost = task.reorderCost() + (callGroup == CallGroup.OPEN ? REORDER_PENALTY : 0);
-        tasks.add(
-            new Task(
-                task.entry(), position, callGroup, i + 1, task.score(), reorderCost, nextSerial++));
+        addTask(task.entry(), callGroup, i + 1, task.score(), reorderCost);
         return true;
       }
     }
@@ -224,15 +246,7 @@ final class BestFirstSearch {
           callGroup == CallGroup.OPEN ? CallGroup.RECENTLY_CRASHED : CallGroup.LONG_CRASHED;
       int scoreBeforeChoice = task.score() + callGroup.penalty;
       int score = scoreBeforeChoice - next.penalty;
-      tasks.add(
-          new Task(
-              task.entry(),
-              position,
-              next,
-              /* from= */ 0,
-              score,
-              task.reorderCost(),
-              nextSerial++));
+      addTask(task.entry(), next, /* from= */ 0, score, task.reorderCost());
     }
     return false;
   }

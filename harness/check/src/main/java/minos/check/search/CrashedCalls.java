@@ -194,6 +194,11 @@ final class CrashedCalls {
     }
   }
 
+  /** Whether some kind is retired or spare. */
+  boolean hasRetired() {
+    return retiredCount > 0;
+  }
+
   SpareWrites spares() {
     return spares;
   }
@@ -271,9 +276,11 @@ final class CrashedCalls {
   /** The next bit of this kind that the configuration has not used; -1 if there is none. */
   int nextUnusedBit(int kind, long[] configuration, int base) {
     int end = firstBitOfKind[kind] + invokedCountByKind[kind];
-    for (int bit = firstBitOfKind[kind]; bit < end; bit++) {
-      if (!ConfigurationBits.isSet(configuration, base, bit)) {
-        return bit;
+    for (int bit = firstBitOfKind[kind]; bit < end; bit += Long.SIZE - bit % Long.SIZE) {
+      long unused = ~configuration[base + bit / Long.SIZE] >>> bit;
+      if (unused != 0) {
+        int first = bit + Long.numberOfTrailingZeros(unused);
+        return first < end ? first : -1;
       }
     }
     return -1;

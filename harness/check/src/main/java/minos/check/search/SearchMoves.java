@@ -52,6 +52,7 @@ final class SearchMoves {
   private final int wordCount;
   private final SearchOptimizations optimizations;
   private final boolean[] isWriteKind;
+  private final boolean[] isEagerRead;
 
   /** For each kind, whether a settled call may still be linearized. */
   private final boolean[] mayApplyAfterSettling;
@@ -102,7 +103,9 @@ final class SearchMoves {
     }
     // One configuration dominates another only if they agree on all calls of these kinds.
     boolean[] needsExactMatch = new boolean[isWriteKind.length];
+    isEagerRead = new boolean[isWriteKind.length];
     for (int kind = 0; kind < needsExactMatch.length; kind++) {
+      isEagerRead[kind] = optimizations.eagerReads() && transitions.onlyReads(kind);
       needsExactMatch[kind] = !mayApplyAfterSettling[kind] && !transitions.onlyReads(kind);
     }
     open = new OpenCalls(calls, needsExactMatch);
@@ -226,16 +229,18 @@ final class SearchMoves {
 
   /** Marks unneeded crashed calls as used, and linearizes all reads that are legal now. */
   void normalize(long[] configuration) {
-    crashed.markRetired(configuration, usedCrashesOffset);
-    if (paths == null) { // A path names the very calls that were used.
-      crashed.spares().normalize(configuration, usedCrashesOffset);
+    if (crashed.hasRetired()) {
+      crashed.markRetired(configuration, usedCrashesOffset);
+      if (paths == null) { // A path names the very calls that were used.
+        crashed.spares().normalize(configuration, usedCrashesOffset);
+      }
     }
     linearizeReads(configuration);
   }
 
   /** Whether calls of this kind are linearized as soon as they are legal. */
   boolean isEagerRead(int kind) {
-    return optimizations.eagerReads() && transitions.onlyReads(kind);
+    return isEagerRead[kind];
   }
 
   /** Whether a call is legal and leaves the state unchanged. */
@@ -274,11 +279,12 @@ final class SearchMoves {
       prefetch(configuration);
     }
     for (int i = 0; i < open.size(); i++) {
-      int slot = open.slot(i);
-      if (!isWriteKind[open.kind(i)]
-          && !isSettled(configuration, slot)
-          && actsAsRead(state(configuration), open.kind(i))) {
-        set(configuration, SETTLED_OFFSET, slot);
+      int kind = open.kind(i);
+      if ((isEagerRead[kind] || mayApplyAfterSettling[kind])
+          && !isWriteKind[kind]
+          && !isSettled(configuration, open.slot(i))
+          && actsAsRead(state(configuration), kind)) {
+        set(configuration, SETTLED_OFFSET, open.slot(i));
         extendPath(configuration, open.call(i));
       }
     }
