@@ -135,9 +135,17 @@ public final class IsolationChecker implements Checker {
       if (!transactions.hasReads()) {
         return Verdict.unknown(name, "Not checked: no committed transaction reads.");
       }
-      return columns.hasRealTime() && hasLinearization(transactions, operations, order)
+      BooleanSupplier isSerial =
+          () -> columns.hasRealTime() && hasLinearization(transactions, operations, order);
+      // Where a read may see any version, the first assignment of reads nearly always decides.
+      boolean searchesFirst = !Isolation.Level.READ_COMMITTED.isAtLeast(isolation.level());
+      if (searchesFirst && isSerial.getAsBoolean()) {
+        return Verdict.valid(name);
+      }
+      Verdict verdict = checkDatabase(name, transactions, isTimedOut);
+      return !searchesFirst && verdict.validity() == Validity.UNKNOWN && isSerial.getAsBoolean()
           ? Verdict.valid(name)
-          : checkDatabase(name, transactions, isTimedOut);
+          : verdict;
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }

@@ -31,6 +31,8 @@ final class RepeatedValueNumbering {
   private final List<Map<@Nullable Object, List<NumberedWrite>>> writesByKey = new ArrayList<>();
 
   private final List<List<MicroOp>> stepsByTransaction = new ArrayList<>();
+  private final Map<MicroOp, List<NumberedWrite>> oldestFirstByRead = new HashMap<>();
+  private final Map<MicroOp, List<@Nullable Object>> valuesByRead = new HashMap<>();
   private int nextNumber;
 
   /** The same transactions with numbered writes. */
@@ -129,7 +131,8 @@ final class RepeatedValueNumbering {
         isolation.level() == Level.CURSOR_STABILITY
             && ownWrites.isEmpty()
             && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
-    if (isolation.level().readsAnyVersion() && !isCursorRead) {
+    boolean readsAnyVersion = isolation.level().readsAnyVersion() && !isCursorRead;
+    if (readsAnyVersion) {
       for (Object ownValue : ownWrites) {
         if (isNumberedWriteOf(ownValue, read)) {
           return singletonList(ownValue);
@@ -137,6 +140,16 @@ final class RepeatedValueNumbering {
       }
       if (isInitial) {
         return singletonList(read.value());
+      }
+      // Writes that the reader cannot have seen only cost a try, so most reads share one list.
+      List<NumberedWrite> oldestFirst =
+          oldestFirstByRead.computeIfAbsent(read, unused -> oldestFirst(writes));
+      if (oldestFirst.stream().limit(2).filter(it -> mayBeVisibleTo(it.writer(), reader)).count()
+          == 2) {
+        return valuesByRead.computeIfAbsent(
+            read,
+            unused ->
+                oldestFirst.stream().<@Nullable Object>map(NumberedWrite::numberedValue).toList());
       }
     } else if (!ownWrites.isEmpty()) {
       // This level requires that a transaction reads its own last write.
@@ -146,12 +159,22 @@ final class RepeatedValueNumbering {
     List<@Nullable Object> candidates = new ArrayList<>();
     writes.stream()
         .filter(write -> write.isLastWrite() && mayBeVisibleTo(write.writer(), reader))
-        .sorted(Comparator.comparingInt(write -> age(write.writer(), reader)))
+        .sorted(
+            Comparator.comparingInt(write ->
+                readsAnyVersion ? write.writer().completedAt() : age(write.writer(), reader)))
         .forEach(write -> candidates.add(write.numberedValue()));
     if (isInitial) {
       candidates.add(read.value());
     }
     return candidates.isEmpty() ? singletonList(fallback) : candidates;
+  }
+
+  /** If any version will do, the oldest one is the least likely to depend on its reader. */
+  private static List<NumberedWrite> oldestFirst(List<NumberedWrite> writes) {
+    return writes.stream()
+        .filter(write -> write.isLastWrite() && !write.writer().isAborted())
+        .sorted(Comparator.comparingInt(write -> write.writer().completedAt()))
+        .toList();
   }
 
   private static boolean isNumberedWriteOf(@Nullable Object written, MicroOp read) {

@@ -45,13 +45,23 @@ class StaleReadsTest {
 
     Verdict verdict =
         new IsolationChecker(Isolation.named(isolation).orElseThrow())
-            .check(play().history(), budget);
+            .check(play(/* values= */ Long.MAX_VALUE).history(), budget);
 
     assertEquals(expected, verdict.validity(), verdict.reasons()::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({"read-uncommitted", "read-committed", "strong-read-committed"})
+  void are_decided_although_values_repeat_if_a_read_may_see_any_version(String isolation) {
+    Verdict verdict =
+        new IsolationChecker(Isolation.named(isolation).orElseThrow())
+            .check(play(/* values= */ 5).history(), new Budget(Duration.ofHours(1), () -> 0L));
+
+    assertEquals(Validity.VALID, verdict.validity(), verdict.reasons()::toString);
+  }
+
   /** Every second transaction only reads, with values from a few commits ago. */
-  private static TransactionScript play() {
+  private static TransactionScript play(long values) {
     SplittableRandom random = new SplittableRandom(1);
     Map<String, Object> store = new HashMap<>();
     Deque<Map<String, Object>> states = new ArrayDeque<>(List.of(Map.of()));
@@ -65,7 +75,7 @@ class StaleReadsTest {
         if (isOld || random.nextBoolean()) {
           steps.add(TransactionScript.read(key, seen.get(key)));
         } else {
-          Long value = number * 3L + step;
+          Long value = (number * 3L + step) % values;
           store.put(key, value);
           steps.add(TransactionScript.write(key, value));
         }
