@@ -1,6 +1,7 @@
 package minos.history.convert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,6 +98,7 @@ class ConversionInPiecesTest {
     String first = invoke.formatted(1, 5) + ok.formatted(2, 6);
 
     assertTrue(isAccepted(first, invoke.formatted(3, 7)));
+    assertFalse(isAccepted(ok.formatted(1, 5), ok.formatted(2, 6)));
     assertTrue(isAccepted(invoke.formatted(1, 5), ok.formatted(2, 6)));
     assertEquals(
         List.of(false, false, false, false, false, false),
