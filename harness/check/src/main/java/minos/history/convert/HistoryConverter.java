@@ -59,26 +59,35 @@ public final class HistoryConverter {
               return keyStyles.size() == 1;
             })
         .map(notes ->
-            out -> {
-              ConversionLosses losses = new ConversionLosses();
-              OpWriter writer = writer(format, keyStyles.iterator().next(), fields, losses);
-              out.write(writer.header());
-              HistoryPieces.<NotRepresentableException>read(
-                      file,
-                      pieceBytes,
-                      (piece, firstIndex) -> {
-                        writeLines(
-                            piece, op -> op.index() < firstIndex ? "" : writer.line(op), out);
-                        return keyStyles.contains(EdnKeyStyle.of(piece))
-                            && fields.containsAll(piece.furtherFieldNames());
-                      })
-                  .filter(notes::equals)
-                  .orElseThrow(() -> new IOException(file + " has changed while it was read"));
-              return Stream.concat(
-                      notes.stream().map(note -> file + ": " + note),
-                      losses.notes(format.title()).stream())
-                  .toList();
-            });
+            new InPieces(file, pieceBytes, format, keyStyles.iterator().next(), fields, notes));
+  }
+
+  /** The second reading of a file, with what the first one has found. */
+  private record InPieces(
+      Path file,
+      int pieceBytes,
+      HistoryFormat format,
+      EdnKeyStyle keyStyle,
+      SortedSet<String> fields,
+      List<String> notes)
+      implements Conversion {
+    @Override
+    public List<String> writeTo(Writer out) throws IOException, NotRepresentableException {
+      ConversionLosses losses = new ConversionLosses();
+      OpWriter writer = writer(format, keyStyle, fields, losses);
+      out.write(writer.header());
+      HistoryPieces.Taker<NotRepresentableException> writing =
+          (piece, firstIndex) -> {
+            writeLines(piece, op -> op.index() < firstIndex ? "" : writer.line(op), out);
+            return EdnKeyStyle.of(piece) == keyStyle
+                && fields.containsAll(piece.furtherFieldNames());
+          };
+      if (!HistoryPieces.read(file, pieceBytes, writing).equals(Optional.of(notes))) {
+        throw new IOException(file + " has changed while it was read");
+      }
+      Stream<String> conversions = notes.stream().map(note -> file + ": " + note);
+      return Stream.concat(conversions, losses.notes(format.title()).stream()).toList();
+    }
   }
 
   /**

@@ -22,6 +22,7 @@ import minos.history.format.HistoryFormat;
 import minos.history.read.HistoryReader;
 import minos.history.read.LoadedHistory;
 import minos.history.read.event.Ambiguity;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -184,7 +185,7 @@ class ConversionInPiecesTest {
   private static History concurrentHistory() {
     SplittableRandom random = new SplittableRandom(1);
     List<Op> ops = new ArrayList<>();
-    Op[] open = new Op[8];
+    @Nullable Op[] open = new Op[8];
     for (int index = 0; index < 1_000; index++) {
       int client = random.nextInt(index % 300 == 0 ? open.length : open.length / 2);
       Op invoked = open[client];

@@ -73,7 +73,7 @@ public final class LineReader {
     for (int at = from; at < end; at += Long.BYTES) {
       long word = Token.wordAt(bytes, at) ^ ('\n' * EACH_BYTE);
       // The lowest bit that is set here lies in the first byte that is zero.
-      long zeros = (word - EACH_BYTE) & ~word & (0x80 * EACH_BYTE);
+      long zeros = (word - EACH_BYTE) & ~word & (EACH_BYTE << 7);
       if (zeros != 0) {
         return Math.min(end, at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE);
       }

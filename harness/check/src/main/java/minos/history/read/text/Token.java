@@ -35,7 +35,7 @@ public final class Token {
   }
 
   private static long maskOf(int bytes) {
-    return bytes >= Long.BYTES ? -1 : (1L << Byte.SIZE * Math.max(0, bytes)) - 1;
+    return bytes >= Long.BYTES ? -1 : (1L << (Byte.SIZE * Math.max(0, bytes))) - 1;
   }
 
   boolean isAt(byte[] bytes, int at) {
