@@ -39,7 +39,7 @@ class ConfirmedFixTest extends SchedulerFixture {
   private static final List<String> OF_OTHER = List.of(OTHER.symptom().fingerprint());
 
   @ParameterizedTest
-  @CsvSource({"8, 4, GONE", "1, 13, GONE", "0, 9, KNOWN"})
+  @CsvSource({"8, 6, GONE", "1, 13, GONE", "0, 9, KNOWN"})
   void needs_as_many_rounds_as_a_replay(int roundsPerRun, int runs, FindingStatus status) {
     TrackedFinding finding = nightWith(List.of(), List.of(), withRounds(run(), roundsPerRun));
 
