@@ -33,7 +33,7 @@ class LuckyCrashTest {
     crash(crash, call);
     other("start");
     other("pause");
-    long failedAt = ops.size() - 1;
+    long failedAt = ops.size() - 1L;
     crash("kill", "unlink later");
 
     assertEquals(Optional.of(Map.of("n1", aim)), aim(failedAt));

@@ -130,7 +130,7 @@ class LargeAnswerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"json, which has no value at /value", "etcd, but no JSON object"})
+  @CsvSource({"json, which is not JSON", "etcd, but no JSON object"})
   void ends_the_run_if_it_succeeds_without_a_result(String client, String why) throws Exception {
     garbageBytes = 3;
 
