@@ -173,7 +173,7 @@ public final class RealTrials<R> implements Trials {
         luckyRun =
             Stream.concat(luckyRun.stream(), Stream.of(failure.run()))
                 .min(Comparator.comparingLong(FailedRun::failedAtNanos));
-        if (acceptAtItsCall(failure.run()) || acceptIfReproducible(failure.run())) {
+        if (acceptIfReproducible(failure.run())) {
           return Optional.of(
               new Failure(normalized.indexOf(normalize(failure.candidate())), smallest.schedule()));
         }
@@ -215,22 +215,6 @@ public final class RealTrials<R> implements Trials {
 
   private static Reduction reseed(String description, RunSchedule schedule, int seedOffset) {
     return new Reduction(description, schedule.withSeed(schedule.seed() + seedOffset));
-  }
-
-  /** The first trial that fails may show the call that the recorded run does not. */
-  private boolean acceptAtItsCall(FailedRun<R> failure) {
-    List<Reduction> aimed =
-        LuckyCrash.atItsCall(failure, Duration.ZERO)
-            .filter(
-                any -> !hasReproduced() && failure.schedule().generatedLoadDuration().isPresent())
-            .map(this::withTrialTiming)
-            .stream()
-            .toList();
-    return runs
-        .run(aimed.iterator(), CandidateBatches.Batch::hasFailure, reservedNanos())
-        .failed
-        .stream()
-        .anyMatch(it -> acceptIfReproducible(it.run()));
   }
 
   /**
