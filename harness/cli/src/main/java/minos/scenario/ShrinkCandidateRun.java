@@ -23,6 +23,7 @@ import minos.outcome.stack.Signature;
 import minos.process.message.MessageDeliveryFaults;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
+import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.run.BackgroundResults;
 import minos.run.RunOptions;
@@ -30,6 +31,7 @@ import minos.run.Test;
 import minos.run.Workload;
 import minos.run.series.Neighbourhood;
 import minos.shrink.FailedRun;
+import minos.shrink.Reduction;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 import minos.shrink.WantedBug;
@@ -41,7 +43,7 @@ import tools.jackson.core.JacksonException;
  */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
   private final Context context;
-  private final RunSchedule schedule;
+  private final Reduction candidate;
   private final RunExecution execution;
 
   /**
@@ -76,19 +78,27 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
      * without which a crash is no violation.
      */
     Test buildTest(RunSchedule schedule) {
-      return schedule
-          .toTest(templateTest)
-          .withNodeChecks(bug.finding().kind() == Finding.Kind.CRASH);
+      return withNodeChecks(schedule.toTest(templateTest));
+    }
+
+    Test buildTest(Reduction candidate) {
+      return candidate.isOriginalTest()
+          ? withNodeChecks(templateTest)
+          : buildTest(candidate.schedule());
+    }
+
+    private Test withNodeChecks(Test test) {
+      return test.withNodeChecks(bug.finding().kind() == Finding.Kind.CRASH);
     }
   }
 
-  ShrinkCandidateRun(Context context, RunSchedule schedule) {
+  ShrinkCandidateRun(Context context, Reduction candidate) {
     this.context = context;
-    this.schedule = schedule;
+    this.candidate = candidate;
     RunRequest request =
         RunRequest.of(
             context
-                .buildTest(schedule)
+                .buildTest(candidate)
                 .with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get()),
             context.workload(),
             context.system(),
@@ -120,6 +130,27 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     findings.stream()
         .filter(context.isAccepted())
         .forEach(it -> context.seenBeside().add(it.identity(context.workload().name())));
+    return candidate.isOriginalTest()
+        ? asRecorded(finished, matchingFinding.get())
+        : asScheduled(finished, matchingFinding.get());
+  }
+
+  /** Only the run's files tell which faults it has drawn. */
+  private Ending<Optional<FinishedRun>> asRecorded(FinishedRun finished, Finding finding) {
+    try {
+      return new Ending.Failed<>(
+          TimedSearch.failedRun(
+              RecordedRun.read(finished.folder()),
+              context.system(),
+              finding,
+              Optional.of(finished)));
+    } catch (FileAccessException e) {
+      return new Ending.Aborted<>(String.valueOf(e.getMessage()), /* wasCancelled= */ false);
+    }
+  }
+
+  private Ending<Optional<FinishedRun>> asScheduled(FinishedRun finished, Finding finding) {
+    RunSchedule schedule = candidate.schedule();
     RunSchedule executed =
         (context.isMeasuring().get() ? schedule : schedule.withoutMisses(finished.faults()))
             .executedPrefix(finished.history());
@@ -131,8 +162,8 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
         new FailedRun<>(
             executed,
             finished.history(),
-            contradiction(matchingFinding.get()),
-            findingNanos(matchingFinding.get(), wrongBallastNanos),
+            contradiction(finding),
+            findingNanos(finding, wrongBallastNanos),
             messageFaults(finished.folder(), context.templateTest()),
             Optional.of(withExecutedSchedule(executed, finished))));
   }

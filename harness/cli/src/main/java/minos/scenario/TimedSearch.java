@@ -67,7 +67,7 @@ public final class TimedSearch implements ShrinkSearch {
     this.isForSuite = isForSuite;
     // The run's first contradiction may then be an accepted one, so its operations are not kept.
     boolean hasAccepted = recorded.outcome().distinctFindings().stream().anyMatch(isAccepted);
-    this.original = failedRun(recorded, job.system(), bug.finding());
+    this.original = failedRun(recorded, job.system(), bug.finding(), Optional.empty());
     this.context =
         new ShrinkCandidateRun.Context(
             test,
@@ -89,14 +89,19 @@ public final class TimedSearch implements ShrinkSearch {
             // If the run chose the node of each operation, a replay would miss the leader whenever
             // another node is elected.
             /* keepsOperations= */ !job.system().clientsSwitchNodes(),
+            test.drawsFaults(),
             Footprint.of(test, job.system()),
             job.runner(),
-            schedule -> new ShrinkCandidateRun(context, schedule),
+            candidate -> new ShrinkCandidateRun(context, candidate),
             job.listener());
   }
 
-  private static FailedRun<Optional<FinishedRun>> failedRun(
-      RecordedRun recorded, SystemUnderTest system, Finding finding) throws FileAccessException {
+  static FailedRun<Optional<FinishedRun>> failedRun(
+      RecordedRun recorded,
+      SystemUnderTest system,
+      Finding finding,
+      Optional<FinishedRun> recording)
+      throws FileAccessException {
     return new FailedRun<>(
         schedule(recorded, system),
         recorded.history(),
@@ -104,7 +109,7 @@ public final class TimedSearch implements ShrinkSearch {
         ShrinkCandidateRun.findingNanos(
             finding, VerdictJson.readBallastViolationTimes(recorded.folder())),
         ShrinkCandidateRun.messageFaults(recorded.folder(), recorded.info().test()),
-        /* recording= */ Optional.empty());
+        recording);
   }
 
   /**
@@ -118,7 +123,9 @@ public final class TimedSearch implements ShrinkSearch {
     if (finding.isEmpty() || !system.clientsSwitchNodes()) {
       return List.of();
     }
-    return failedRun(recorded, system, finding.get()).nearestRounds(ROUNDS_LOAD).stream()
+    return failedRun(recorded, system, finding.get(), Optional.empty())
+        .nearestRounds(ROUNDS_LOAD)
+        .stream()
         .map(it -> it.toTest(recorded.testWithoutUnusedBallast()))
         .toList();
   }
@@ -178,7 +185,7 @@ public final class TimedSearch implements ShrinkSearch {
     job.listener().onTimedStart(original, bug.finding());
     Shrinker shrinker =
         new Shrinker(
-            original(),
+            trials.reproduce(),
             trials,
             /* reportsLeader= */ false, // schedule() has already aimed faults at the leader
             /* isNodeCountFixed= */ system.definedNodes().isPresent() || system.roles().areNamed(),
@@ -195,8 +202,18 @@ public final class TimedSearch implements ShrinkSearch {
           context.otherFindingCount().set(0);
           context.rounds().set(0);
         });
-    // As in a replay, a run that another finding has ended has neither failed nor passed. A suite
-    // finds other bugs by itself.
+    // A suite has its cases in place of the original test.
+    Optional<RealTrials.Result<Optional<FinishedRun>>> floor =
+        trials.originalTestIfBetterThan(result).filter(any -> !isForSuite);
+    if (floor.isPresent()) {
+      return smallest(floor.get(), /* uncountedRuns= */ 0, /* rounds= */ 0);
+    }
+    // As in a replay, a run that another finding has ended has neither failed nor passed.
+    return smallest(result, context.otherFindingCount().get(), context.rounds().get());
+  }
+
+  private Smallest smallest(
+      RealTrials.Result<Optional<FinishedRun>> result, int uncountedRuns, int rounds) {
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
@@ -206,10 +223,11 @@ public final class TimedSearch implements ShrinkSearch {
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test)),
         result.failedRepeats(),
-        result.repeats() - context.otherFindingCount().get(),
-        context.rounds().get(),
+        result.repeats() - uncountedRuns,
+        rounds,
         List.copyOf(context.seenCauses()),
         List.copyOf(context.seenBeside()),
+        // A suite finds other bugs by itself.
         isForSuite ? Map.of() : context.otherFindingRuns());
   }
 
@@ -218,7 +236,7 @@ public final class TimedSearch implements ShrinkSearch {
    */
   private Test scenarioTest(FinishedRun failed) {
     Test test = failed.info().test().with(RunOptions.FAIL_FAST, !context.isBesideAccepted().get());
-    return failed.coverage().leaderChanges().orElse(0) > 0
+    return test.drawsFaults() || failed.coverage().leaderChanges().orElse(0) > 0
         ? test
         : test.with(
             test.faults().withScript(test.faults().script().map(FaultScript::withoutElections)));

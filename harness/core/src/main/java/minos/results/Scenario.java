@@ -65,8 +65,12 @@ public record Scenario(
 
   /** Creates a scenario with a description generated from its faults. */
   public static Scenario of(Test test, int failedRuns, int runs, Optional<String> finding) {
+    String unscripted =
+        test.drawsFaults()
+            ? "the original test, since no script of its faults has failed as often"
+            : "no fault is needed";
     List<String> description =
-        test.faults().script().map(ScriptText::describe).orElse(List.of("no fault is needed"));
+        test.faults().script().map(ScriptText::describe).orElse(List.of(unscripted));
     return new Scenario(description, test, failedRuns, runs, finding, Measured.NONE);
   }
 
@@ -115,6 +119,12 @@ public record Scenario(
     return failedRuns > 0 ? PASSES_COUNTED_MAX : Long.MAX_VALUE;
   }
 
+  /** Whether as many passes as a replay tries would confirm a fix. */
+  public boolean canConfirmFix() {
+    int usualRounds = runs == 0 ? 1 : Math.max(1, measured.rounds() / runs);
+    return passesNeeded(PassedReplays.ofRun(usualRounds)) <= PASSES_MAX;
+  }
+
   /** Adds replays from before a fix to its rate. The failed ones count with its usual rounds. */
   public Scenario withReplays(int failed, PassedReplays passed) {
     int rounds =
@@ -128,6 +138,14 @@ public record Scenario(
         runs + failed + passed.runs(),
         finding,
         new Measured(rounds, measured.causes(), measured.beside()));
+  }
+
+  /**
+   * The seed of a replay, by its number from 0. A test that draws its faults was measured with its
+   * own seed alone.
+   */
+  public long seedOfRun(int number) {
+    return test.drawsFaults() ? test.seed() : test.seed() + number;
   }
 
   /** The {@linkplain FaultGroups groups} of its faults. */
@@ -237,6 +255,11 @@ public record Scenario(
   }
 
   private RunDescription recordedOptions() {
+    RunDescription recorded =
+        RunDescription.of(test).without(RunOptions.FAULT_SCRIPT, RunOptions.SEED);
+    if (test.drawsFaults()) {
+      return recorded;
+    }
     List<String> types =
         test.faults().script().stream()
             .flatMap(script -> script.entries().stream())
@@ -244,9 +267,7 @@ public record Scenario(
             .distinct()
             .toList();
     RunDescription options =
-        RunDescription.of(test)
-            .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
-            .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
+        recorded.with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
     // The script replaces the schedule. Keep only the dense schedule, since it also adapts the
     // load to the store's speed.
     return test.faults().timing().isDense()
@@ -265,6 +286,9 @@ public record Scenario(
     return fromOptions
         .with(deployment)
         .with(test.clients().ops().map(clients::withOps).orElse(clients))
-        .with(fromOptions.faults().withScript(test.faults().script()));
+        .with(
+            test.drawsFaults()
+                ? fromOptions.faults()
+                : fromOptions.faults().withScript(test.faults().script()));
   }
 }

@@ -149,6 +149,11 @@ public record Test(
         new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state());
   }
 
+  /** Whether a schedule draws faults from the seed; a script fixes them instead. */
+  public boolean drawsFaults() {
+    return faults.script().isEmpty() && !faults.names().isEmpty();
+  }
+
   /** Whether the test runs in virtual time. */
   public boolean isSimulated() {
     return deployment.world().hasVirtualTime();

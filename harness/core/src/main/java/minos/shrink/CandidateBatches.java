@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import minos.run.series.Footprint;
@@ -21,7 +22,7 @@ import minos.shrink.ScheduleExecution.Ending;
  * @param <R> the files of a run; see {@link FailedRun}
  */
 final class CandidateBatches<R> {
-  private final Function<RunSchedule, ScheduleExecution<R>> runFactory;
+  private final Function<Reduction, ScheduleExecution<R>> runFactory;
   private final Footprint footprint;
   private final TestRunner runner;
   private final RealTrials.Listener listener;
@@ -41,10 +42,15 @@ final class CandidateBatches<R> {
     int passedRuns;
     private final Iterator<Reduction> schedules;
     private final Predicate<Batch> isEnough;
+    private final BiConsumer<Reduction, Ending<R>> onEnd;
     private final IdentityHashMap<ScheduleExecution<R>, Reduction> candidates =
         new IdentityHashMap<>();
 
-    Batch(Iterator<Reduction> schedules, Predicate<Batch> isEnough) {
+    Batch(
+        Iterator<Reduction> schedules,
+        Predicate<Batch> isEnough,
+        BiConsumer<Reduction, Ending<R>> onEnd) {
+      this.onEnd = onEnd;
       this.schedules = schedules;
       this.isEnough = isEnough;
     }
@@ -62,7 +68,7 @@ final class CandidateBatches<R> {
         return Optional.empty();
       }
       Reduction candidate = schedules.next();
-      ScheduleExecution<R> run = runFactory.apply(candidate.schedule());
+      ScheduleExecution<R> run = runFactory.apply(candidate);
       candidates.put(run, candidate);
       startedRuns++;
       return Optional.of(run);
@@ -85,6 +91,7 @@ final class CandidateBatches<R> {
         case Ending.Aborted<R> aborted ->
             parallelMax = aborted.wasCancelled() ? parallelMax : Math.max(1, concurrentRuns / 2);
       }
+      onEnd.accept(candidate, ending);
       if (isEnough.test(this)) {
         candidates.keySet().forEach(ScheduleExecution::cancel);
       }
@@ -98,7 +105,7 @@ final class CandidateBatches<R> {
   }
 
   CandidateBatches(
-      Function<RunSchedule, ScheduleExecution<R>> runFactory,
+      Function<Reduction, ScheduleExecution<R>> runFactory,
       Footprint footprint,
       TestRunner runner,
       RealTrials.Listener listener) {
@@ -127,8 +134,13 @@ final class CandidateBatches<R> {
    * @param reserveNanos how long before the end of the budget to stop
    */
   Batch run(Iterator<Reduction> schedules, Predicate<Batch> isEnough, long reserveNanos) {
-    Batch batch = new Batch(schedules, isEnough);
+    Batch batch = new Batch(schedules, isEnough, (candidate, ending) -> {});
     runner.within(Duration.ofNanos(runner.remainingNanos() - reserveNanos)).run(batch);
     return batch;
+  }
+
+  /** Runs until a schedule has failed twice, or the time is up. */
+  void run(RepeatSearch<R> search) {
+    runner.run(new Batch(search, any -> search.found().isPresent(), search::onEnd));
   }
 }

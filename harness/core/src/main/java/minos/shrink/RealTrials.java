@@ -48,8 +48,7 @@ public final class RealTrials<R> implements Trials {
   private final CandidateBatches<R> runs;
   private FailedRun<R> smallest;
 
-  /** Of the trials that failed only once, the quickest. It is the result if none fails twice. */
-  private Optional<FailedRun<R>> luckyRun = Optional.empty();
+  private final RepeatSearch<R> search;
 
   /** The schedules that passed, with seed and load duration set to zero. */
   private final Set<RunSchedule> passedSchedules = new HashSet<>();
@@ -92,44 +91,72 @@ public final class RealTrials<R> implements Trials {
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
    *     with faults or a leader generates new operations, because the recorded ones would go to the
    *     wrong node if another node becomes leader
+   * @param hasDrawnFaults whether the recorded test drew its faults, so that another run of it may
+   *     fail in another way
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
       FailedRun<R> recorded,
       boolean keepsOperations,
+      boolean hasDrawnFaults,
       Footprint footprint,
       TestRunner runner,
-      Function<RunSchedule, ScheduleExecution<R>> runFactory,
+      Function<Reduction, ScheduleExecution<R>> runFactory,
       Listener listener) {
     this.recorded = recorded;
     this.keepsOperations = keepsOperations;
     this.runner = runner;
     this.runs = new CandidateBatches<>(runFactory, footprint, runner, listener);
     this.smallest = recorded;
+    this.search = new RepeatSearch<>(recorded, hasDrawnFaults, this::firstCandidates);
   }
 
-  /** Whether any schedule has failed twice yet. */
-  private boolean hasReproduced() {
-    return !smallest.equals(recorded);
+  /**
+   * Returns a schedule that has failed twice, from which to shrink. If there is none, the time is
+   * up, and it returns the recorded one.
+   */
+  public RunSchedule reproduce() {
+    runs.run(search);
+    search
+        .found()
+        .ifPresent(it -> {
+          smallest = it.run();
+          meanNanosToFailure = it.meanNanosToFailure();
+        });
+    return smallest.schedule();
+  }
+
+  /** A full real run is too slow to repeat for each change, so these have only likely causes. */
+  private List<Reduction> firstCandidates(FailedRun<R> failure, int earlierPasses) {
+    if (generatesOperations(failure.schedule())) {
+      // After each pass, the failure is rarer than it seemed.
+      Duration load =
+          wholeSeconds(
+              (long) (LOAD_MIN.toNanos() * Math.pow(TRIAL_MTTF_FACTOR, earlierPasses)), LOAD_MAX);
+      return NearestFaults.candidates(failure, load).stream()
+          .map(it -> withLoad(it, load))
+          .toList();
+    }
+    return Stream.concat(
+            ReductionsToContradiction.candidates(failure).stream(),
+            Stream.of(new Reduction("the whole run", failure.schedule())))
+        .map(it -> reseed(it, earlierPasses))
+        .toList();
+  }
+
+  private boolean generatesOperations(RunSchedule schedule) {
+    return recorded.schedule().generatedLoadDuration().isPresent()
+        || (!keepsOperations && (recorded.hasElectedLeader() || !schedule.faults().isEmpty()));
   }
 
   @Override
   public List<Reduction> reductionsToLikelyCauses() {
     RunSchedule current = smallest.schedule();
-    boolean generatesOperations =
-        recorded.schedule().generatedLoadDuration().isPresent()
-            || (!keepsOperations && (recorded.hasElectedLeader() || !current.faults().isEmpty()));
-    if (generatesOperations) {
-      return hasReproduced()
-          ? List.of()
-          : NearestFaults.candidates(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
+    if (generatesOperations(current)) {
+      return List.of();
     }
     List<Reduction> reductions =
         new ArrayList<>(ReductionsToContradiction.candidates(smallest.withRecordedOperations()));
-    if (!hasReproduced()) {
-      reductions.add(new Reduction("the whole run", current));
-      return reductions;
-    }
     if (current.messageFaults().isEmpty() && keepsOperations) {
       reductions.add(new Reduction("no lost messages", current.withReliableNetwork(List.of())));
       reductions.add(
@@ -152,15 +179,13 @@ public final class RealTrials<R> implements Trials {
             .map(this::withTrialTiming)
             .filter(it -> !passedSchedules.contains(normalize(it.schedule())))
             .toList();
-    // Until the failure has reproduced, candidates are few, so try each twice. Do the same for
-    // candidates with fixed operations, since their runs inject each fault only once.
+    // A run with fixed operations injects each fault only once, so it gets a second try.
     Iterator<Reduction> attempts =
         Stream.concat(
                 untried.stream(),
                 untried.stream()
-                    .filter(
-                        it -> it.schedule().generatedLoadDuration().isEmpty() || !hasReproduced())
-                    .map(it -> reseed(it.description(), it.schedule(), /* seedOffset= */ 1)))
+                    .filter(it -> it.schedule().generatedLoadDuration().isEmpty())
+                    .map(it -> reseed(it, /* seedOffset= */ 1)))
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
@@ -170,22 +195,13 @@ public final class RealTrials<R> implements Trials {
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
-        luckyRun =
-            Stream.concat(luckyRun.stream(), Stream.of(failure.run()))
-                .min(Comparator.comparingLong(FailedRun::failedAtNanos));
         if (acceptIfReproducible(failure.run())) {
           return Optional.of(
               new Failure(normalized.indexOf(normalize(failure.candidate())), smallest.schedule()));
         }
       }
     }
-    if (!hasReproduced()) {
-      // Nothing has failed yet, so the failure is rarer than it seemed: all candidates get another,
-      // longer run.
-      meanNanosToFailure = loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX).toNanos();
-    } else {
-      passedSchedules.addAll(normalized);
-    }
+    passedSchedules.addAll(normalized);
     return Optional.empty();
   }
 
@@ -199,6 +215,10 @@ public final class RealTrials<R> implements Trials {
   }
 
   private Reduction withTrialTiming(Reduction candidate) {
+    return withLoad(candidate, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX));
+  }
+
+  private Reduction withLoad(Reduction candidate, Duration load) {
     RunSchedule schedule = candidate.schedule();
     return schedule.generatedLoadDuration().isEmpty()
         ? candidate
@@ -207,14 +227,13 @@ public final class RealTrials<R> implements Trials {
             schedule
                 .withFaults(NearestFaults.shortenGaps(schedule.faults()))
                 .withGeneratedLoad(
-                    loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX)
-                        .plusNanos(schedule.endNanos())
-                        .truncatedTo(ChronoUnit.SECONDS))
+                    load.plusNanos(schedule.endNanos()).truncatedTo(ChronoUnit.SECONDS))
                 .withSeed(schedule.seed() + runs.finishedRuns()));
   }
 
-  private static Reduction reseed(String description, RunSchedule schedule, int seedOffset) {
-    return new Reduction(description, schedule.withSeed(schedule.seed() + seedOffset));
+  private static Reduction reseed(Reduction candidate, int seedOffset) {
+    RunSchedule schedule = candidate.schedule();
+    return new Reduction(candidate.description(), schedule.withSeed(schedule.seed() + seedOffset));
   }
 
   /**
@@ -225,7 +244,7 @@ public final class RealTrials<R> implements Trials {
     CandidateBatches<R>.Batch batch =
         repeat(
             failure.schedule(),
-            /* times= */ 2,
+            RepeatSearch.REPEATS,
             CandidateBatches.Batch::hasFailure,
             reservedNanos());
     if (batch.failed.isEmpty()) {
@@ -241,7 +260,7 @@ public final class RealTrials<R> implements Trials {
   /** How long the ended runs of a schedule took to fail, or to pass. */
   private long nanosUnderLoad(CandidateBatches<R>.Batch batch, RunSchedule schedule) {
     return batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).sum()
-        + batch.passedRuns * schedule.generatedLoadDuration().map(Duration::toNanos).orElse(0L);
+        + batch.passedRuns * schedule.generatedLoadNanos();
   }
 
   private CandidateBatches<R>.Batch repeat(
@@ -252,11 +271,7 @@ public final class RealTrials<R> implements Trials {
     int usedSeeds = runs.finishedRuns();
     return runs.run(
         IntStream.rangeClosed(1, times)
-            .mapToObj(number -> {
-              // Seeds that have already failed would overstate how often the schedule does.
-              int seedOffset = schedule.generatedLoadDuration().isEmpty() ? 0 : usedSeeds + number;
-              return reseed("the same again", schedule, seedOffset);
-            })
+            .mapToObj(number -> Reduction.again(schedule, usedSeeds + number))
             .iterator(),
         isEnough,
         reserveNanos);
@@ -273,13 +288,9 @@ public final class RealTrials<R> implements Trials {
    * @param beforeRepeats runs before the repeats that count
    */
   public Result<R> measureResult(Runnable beforeRepeats) {
-    if (luckyRun.isEmpty()) {
-      return new Result<>(
-          recorded, recorded, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
-    }
-    if (!hasReproduced()) {
-      smallest = luckyRun.get();
-      meanNanosToFailure = Math.max(meanNanosToFailure, smallest.failedAtNanos());
+    if (search.found().isEmpty()) {
+      FailedRun<R> only = search.luckyRun().orElse(recorded);
+      return new Result<>(only, only, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
     }
     beforeRepeats.run();
     RunSchedule schedule = smallest.schedule();
@@ -306,6 +317,24 @@ public final class RealTrials<R> implements Trials {
         original
             .truncatedAt(recorded.failedAtNanos())
             .asRounds(original.clientCount(), Duration.ZERO));
+  }
+
+  /**
+   * The original test in place of a scenario that has failed less often. Its runs that were cut off
+   * count as passed.
+   */
+  public Optional<Result<R>> originalTestIfBetterThan(Result<R> measured) {
+    List<FailedRun<R>> failures = search.originalFailures();
+    return failures.stream()
+        .min(Comparator.comparingLong(FailedRun::failedAtNanos))
+        .filter(any -> failures.size() > measured.failedRepeats())
+        .map(quickest ->
+            new Result<>(
+                search.luckyRun().isPresent() ? measured.smallest() : quickest,
+                quickest,
+                search.originalRuns(),
+                failures.size(),
+                /* sufficientLoad= */ Optional.empty()));
   }
 
   private Result<R> measureUnderLoad(RunSchedule rounds) {
@@ -360,7 +389,7 @@ public final class RealTrials<R> implements Trials {
 
   /** The time to reserve for {@link #measureResult}; from a tenth to half of the whole time. */
   private long reservedNanos() {
-    return luckyRun.isPresent()
+    return search.found().isPresent()
         ? Math.clamp(
             RESULT_REPEATS * runs.amortizedFailedRunNanos(),
             runner.budgetNanos() / 10,

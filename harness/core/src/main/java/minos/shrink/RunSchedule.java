@@ -177,6 +177,11 @@ public record RunSchedule(
     return eventTimes().max().orElse(0);
   }
 
+  /** Zero for fixed operations. */
+  long generatedLoadNanos() {
+    return generatedLoadDuration.map(Duration::toNanos).orElse(0L);
+  }
+
   private LongStream eventTimes() {
     return LongStream.concat(
         ops.stream().mapToLong(Op::time),

@@ -15,8 +15,8 @@ import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Reduces a schedule as long as it still fails. It first tries schedules with only the likely
- * causes of the failure, then cuts faults, operations, nodes, clients and time.
+ * Reduces a schedule as long as it still fails. It cuts faults, operations, nodes, clients and
+ * time.
  *
  * <p>Any change also alters the run's random choices. So a simulated candidate gets one seed at
  * first, and more seeds once shrinking stalls. Simulated runs are called cheap; {@code REAL_}
@@ -115,12 +115,6 @@ public final class Shrinker {
    * first if runs are costly, since the groups identify the kind of bug.
    */
   private void reduceFaultGroups() {
-    // Start with the likely causes: a full real run is too slow to repeat for each change.
-    // The failure may be flaky, so repeat until it reproduces.
-    boolean hasReproduced = false;
-    while (!hasReproduced && !trials.isTimeUp()) {
-      hasReproduced = tryReductions(trials.reductionsToLikelyCauses(), seedCount).isPresent();
-    }
     boolean madeProgress = true;
     while (madeProgress) {
       madeProgress = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();

@@ -113,7 +113,6 @@ class RealTrialsTest {
     assertEquals("run", result.smallest().recording());
     assertTrue(isStale(result.smallest().schedule()));
     assertEquals(0, result.failedRepeats());
-    assertTrue(result.repeats() > 0);
   }
 
   @Test
@@ -298,6 +297,46 @@ class RealTrialsTest {
     assertEquals(10, result.failedRepeats());
   }
 
+  @Test
+  void shrinks_another_failure_of_the_original_test_if_the_recorded_faults_never_fail_again() {
+    RunSchedule recorded = WHOLE.withFaults(List.of(kill("n1", 4)));
+    RunSchedule drawnAnew = WHOLE.withFaults(List.of(kill("n2", 2), kill("n3", 6)));
+
+    RealTrials.Result<String> result =
+        shrinkCandidates(
+            LONG,
+            recorded,
+            false,
+            true,
+            it ->
+                new Immediate(
+                    it.isOriginalTest() ? drawnAnew : it.schedule(), run -> kills(run, "n3")));
+
+    RunSchedule scenario = result.repeated().schedule();
+    assertTrue(scenario.faults().size() == 1 && kills(scenario, "n3"), scenario::toString);
+    assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void returns_the_original_test_with_its_own_rate_if_no_schedule_fails() {
+    AtomicInteger originalRuns = new AtomicInteger();
+
+    RealTrials.Result<String> result =
+        shrinkCandidates(
+            1,
+            fiveKills(),
+            false,
+            true,
+            it ->
+                new Immediate(
+                    it.schedule(),
+                    any -> it.isOriginalTest() && originalRuns.incrementAndGet() <= 2));
+
+    assertEquals(fiveKills(), result.repeated().schedule());
+    assertEquals(2, result.failedRepeats());
+    assertEquals(originalRuns.get(), result.repeats());
+  }
+
   private static RunSchedule fiveKills() {
     return WHOLE.withFaults(
         List.of(kill("n3", 0), kill("n1", 4), kill("n2", 5), kill("n1", 7), kill("n2", 8)));
@@ -320,16 +359,12 @@ class RealTrialsTest {
         new RealTrials<>(
             run,
             false,
+            false,
             Footprint.SIMULATED,
             new TestRunner(1),
-            it -> new Immediate(it, any -> true),
+            it -> new Immediate(it.schedule(), any -> true),
             RealTrials.Listener.NONE);
-    return trials
-        .reductionsToLikelyCauses()
-        .getFirst()
-        .schedule()
-        .generatedLoadDuration()
-        .isPresent();
+    return trials.reproduce().generatedLoadDuration().isPresent();
   }
 
   @Test
@@ -388,6 +423,16 @@ class RealTrialsTest {
       RunSchedule whole,
       boolean keepsOperations,
       Function<RunSchedule, ScheduleExecution<String>> runs) {
+    return shrinkCandidates(
+        seconds, whole, keepsOperations, false, it -> runs.apply(it.schedule()));
+  }
+
+  private RealTrials.Result<String> shrinkCandidates(
+      long seconds,
+      RunSchedule whole,
+      boolean keepsOperations,
+      boolean hasDrawnFaults,
+      Function<Reduction, ScheduleExecution<String>> runs) {
     TestRunner runner = new TestRunner(1).within(Duration.ofSeconds(seconds));
     RealTrials.Listener listener =
         new RealTrials.Listener() {
@@ -405,13 +450,16 @@ class RealTrialsTest {
         new RealTrials<>(
             failed(whole, "recorded"),
             keepsOperations,
+            hasDrawnFaults,
             new Footprint("kv", false, true),
             runner,
             runs,
             listener);
     RunSchedule unused =
-        new Shrinker(whole, trials, false, true, (what, before, after, count) -> {}).run();
-    return trials.measureResult(() -> {});
+        new Shrinker(trials.reproduce(), trials, false, true, (what, before, after, count) -> {})
+            .run();
+    RealTrials.Result<String> measured = trials.measureResult(() -> {});
+    return trials.originalTestIfBetterThan(measured).orElse(measured);
   }
 
   /** A run that takes no time. */

@@ -47,7 +47,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
         ReplayRuns.perform(
             console,
             new ReplayRuns.Plan(
-                number -> first.with(first.test().withSeed(first.test().seed() + number)),
+                number -> first.with(first.test().withSeed(scenario.seedOfRun(number))),
                 Footprint.of(first.test(), first.system()),
                 passesNeeded,
                 soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),

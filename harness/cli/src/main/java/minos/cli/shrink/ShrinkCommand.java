@@ -180,12 +180,20 @@ public final class ShrinkCommand implements Callable<Integer> {
                       .sorted()
                       .collect(Collectors.joining("; "))));
     }
-    if (result.schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
+    if (scenario.test().faults().script().stream()
+        .flatMap(it -> it.entries().stream())
+        .anyMatch(it -> it.leader().isPresent())) {
       console.say("The faults follow the leader, so a replay may hit other nodes than these.");
     }
     if (scenario.failedRuns() == 0) {
       console.say(
           "It has not failed again, so %s is not yet a usable regression test; shrink with a larger --budget."
+              .formatted(file));
+      return;
+    }
+    if (!scenario.canConfirmFix()) {
+      console.say(
+          "It has failed too seldom for %s to confirm a fix; shrink with a larger --budget."
               .formatted(file));
       return;
     }
