@@ -39,11 +39,6 @@ public record RunInfo(
   private static final String STORE_NAME_KEY = "store name";
   private static final String KNOWN_BUG = "knownBug";
 
-  /**
-   * A load may exceed its planned duration by this much, since deadlines are checked between tasks.
-   */
-  private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
-
   public RunInfo withClusterInfo(Map<String, String> description) {
     return new RunInfo(test, startTime, versions, description, knownBug);
   }
@@ -99,7 +94,7 @@ public record RunInfo(
   /** A copy with the actual duration of the load, if faults made it longer than planned. */
   public RunInfo withLoadDuration(long nanos) {
     boolean isLonger =
-        Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_DURATION_TOLERANCE) > 0;
+        Duration.ofNanos(nanos).minus(test.time()).compareTo(Test.TIME_TOLERANCE) > 0;
     return isLonger ? withClusterEntry(LOAD_NANOS_KEY, Long.toString(nanos)) : this;
   }
 

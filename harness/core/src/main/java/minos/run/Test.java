@@ -27,6 +27,9 @@ public record Test(
     long seed,
     PartSeeds partSeeds,
     RunDescription plainOptions) {
+  /** A load may exceed its planned time by this much, since deadlines are checked between tasks. */
+  public static final Duration TIME_TOLERANCE = Duration.ofMillis(100);
+
   public Test {
     // So that tests are equal whether or not a default was spelled out.
     for (RunOption<?> option : RunOptions.all()) {

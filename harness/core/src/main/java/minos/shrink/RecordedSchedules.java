@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
@@ -50,15 +51,26 @@ public final class RecordedSchedules {
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
     List<Op> allInvocations = invocations(history, test.clients().concurrency());
     long loadEndNanos = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
-    List<Op> load = allInvocations.stream().filter(op -> op.time() < loadEndNanos).toList();
+    Predicate<Op> isOfLoad = op -> op.time() < loadEndNanos || isLateWrite(op, test);
+    List<Op> load = allInvocations.stream().filter(isOfLoad).toList();
     // With time and client erased, the retries of a final read collapse into one.
     List<Op> finalReads =
         allInvocations.stream()
-            .filter(op -> op.time() >= loadEndNanos)
+            .filter(isOfLoad.negate())
             .map(op -> RunSchedule.reschedule(op, /* time= */ 0, /* client= */ 0))
             .distinct()
             .toList();
     return new OpScript(load, finalReads);
+  }
+
+  /**
+   * A load in real time ends a moment after its time. As a final read, a write of that moment would
+   * be sent until it succeeds.
+   */
+  private static boolean isLateWrite(Op op, Test test) {
+    return !test.isSimulated()
+        && op.time() <= test.time().plus(Test.TIME_TOLERANCE).toNanos()
+        && OperationEffect.of(op.f(), op.value()).mayWrite();
   }
 
   /** The invocations of a history, each with the number of its client. */

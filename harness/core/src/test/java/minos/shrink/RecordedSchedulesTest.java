@@ -19,13 +19,13 @@ import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("In the schedule of a recorded run, a fault without an end")
+@DisplayName("In the schedule of a recorded run")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class RecordedSchedulesTest {
   private final List<Op> ops = new ArrayList<>();
 
   @Test
-  void ends_when_the_restart_that_failed_began() {
+  void a_fault_without_an_end_ends_when_the_restart_that_failed_began() {
     heal(10, Map.of("error", "n2 exited"));
     heal(30, Map.of());
     heal(40, Map.of("error", "n1 exited"));
@@ -34,10 +34,25 @@ class RecordedSchedulesTest {
   }
 
   @Test
-  void outlasts_the_healing_of_other_faults() {
+  void a_fault_without_an_end_outlasts_the_healing_of_other_faults() {
     heal(30, Map.of());
 
     assertEquals(OptionalLong.empty(), endOfKillAt(20));
+  }
+
+  @Test
+  void a_write_just_after_the_planned_time_is_no_final_read() {
+    minos.run.Test test =
+        minos.run.Test.of(
+            RunDescription.EMPTY.with(RunOptions.WORLD, World.PROCESS).with(RunOptions.SEED, 1L));
+    long end = test.time().toNanos();
+    ops.add(new Op(0, end + 46_000, 0, Op.Type.INVOKE, "append", 1L, 14L, Map.of()));
+    ops.add(new Op(1, end + 11_000_000, 1, Op.Type.INVOKE, "read", 1L, null, Map.of()));
+
+    RunSchedule schedule = RecordedSchedules.extract(test, new History(ops), List.of(), true);
+
+    assertEquals(List.of("append"), schedule.ops().stream().map(Op::f).toList());
+    assertEquals(List.of("read"), schedule.finalReads().stream().map(Op::f).toList());
   }
 
   private void heal(long nanos, Map<String, Object> result) {

@@ -13,6 +13,7 @@ import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
+import minos.run.readback.ObjectReads;
 import minos.sighting.Marks;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,14 @@ final class ClientConnections {
     int stepsMax = 2;
     List<Invocation> reads =
         Lookahead.peekOperations(
-            plan.operations().finalReads(), /* startNanos= */ 0, /* process= */ any -> 0, stepsMax);
+                plan.operations().finalReads(),
+                /* startNanos= */ 0,
+                /* process= */ any -> 0,
+                stepsMax)
+            .stream()
+            // No history has the warm-up, so it must store no value. A stored script may have one.
+            .filter(it -> ObjectReads.isReadOnly(it) || it.value() == null)
+            .toList();
     int[] unpreparedCount = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
       unpreparedCount[0]++;
