@@ -67,7 +67,7 @@ final class FalseLines {
       // Both copies may be written in the same instant.
       case WRITTEN_AGAIN -> after.isRepeated();
       case SYNCED -> after.isDurable();
-      case ACKNOWLEDGED -> hasTrueCounts(step);
+      case ACKNOWLEDGED, RETURNED -> hasTrueCounts(step);
       case DISCARDED -> after.files().isEmpty();
       case WENT_DOWN ->
           truth.wasSometime(node, TrueState.State.DOWN, nanos - PROOF_DELAY_NANOS, nanos + 1);

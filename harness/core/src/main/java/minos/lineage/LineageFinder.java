@@ -167,8 +167,8 @@ final class LineageFinder {
     MissedWriteCause cause =
         new MissedWriteCause(run, leaders, missing, lineage, wrong, role, isLost);
     Cause.Kind kind = cause.classify();
-    String promise =
-        missing.promise().equals(missing.write()) ? "acknowledged it" : "returned it to a read";
+    boolean isAcknowledged = missing.promise().equals(missing.write());
+    String promise = isAcknowledged ? "acknowledged it" : "returned it to a read";
     if (kind == Cause.Kind.ACKED_UNREPLICATED) {
       promise +=
           ", when at most %d of %d nodes had it"
@@ -178,7 +178,10 @@ final class LineageFinder {
           ", with at most %d of %d copies synced"
               .formatted(cause.syncedCopies(), run.nodes().size());
     }
-    add(missing.promise(), Station.ACKNOWLEDGED, promise.replace("at most 0", "0"));
+    add(
+        missing.promise(),
+        isAcknowledged ? Station.ACKNOWLEDGED : Station.RETURNED,
+        promise.replace("at most 0", "0"));
     for (String node : run.nodes()) {
       Optional<Step> discard =
           lineage

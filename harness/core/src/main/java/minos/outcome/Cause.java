@@ -123,6 +123,12 @@ public record Cause(
       return title;
     }
 
+    private String titleAfterRead() {
+      return this == LOST
+          ? "a write was lost after a read had returned it"
+          : title.replace("acknowledged", "returned");
+    }
+
     /** Whether a node gave a wrong answer, and nothing shows that the store has lost the write. */
     public boolean isStaleAnswer() {
       return Set.of(FORMER_LEADER_ANSWERED, FOLLOWER_ANSWERED, NEW_LEADER_ANSWERED, HOLDER_ANSWERED)
@@ -148,6 +154,9 @@ public record Cause(
     WRITTEN,
     SYNCED,
     ACKNOWLEDGED,
+
+    /** A read returned the write before, or without, its acknowledgement. */
+    RETURNED,
     WRITTEN_AGAIN,
     SKIPPED,
     DISCARDED,
@@ -220,8 +229,14 @@ public record Cause(
     return new Cause(kind, subject, nodes, remarked, unseen, blindSpot);
   }
 
+  /** The title of its kind, which must not speak of an acknowledgement that never came. */
+  public String title() {
+    boolean wasOnlyRead = steps.stream().anyMatch(it -> it.station() == Station.RETURNED);
+    return wasOnlyRead ? kind.titleAfterRead() : kind.title();
+  }
+
   public String heading() {
-    return kind.title() + (subject.isEmpty() ? "" : " (" + subject + ")");
+    return title() + (subject.isEmpty() ? "" : " (" + subject + ")");
   }
 
   /** The cause without its table, for messages and issues. */

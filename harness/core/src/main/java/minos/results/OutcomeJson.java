@@ -62,7 +62,7 @@ final class OutcomeJson {
 
   private static void write(Cause cause, ObjectNode node) {
     node.put("class", Cause.label(cause.kind()))
-        .put("title", cause.kind().title())
+        .put("title", cause.title())
         .put("write", cause.subject())
         .put("blindSpot", cause.blindSpot());
 

@@ -95,6 +95,15 @@ class CauseStepsTest {
         detail(RunSketch.watched(MISSED, events).cause(), Station.ACKNOWLEDGED));
   }
 
+  @Test
+  void does_not_call_a_write_acknowledged_that_only_a_read_has_returned() {
+    Cause cause =
+        RunSketch.watched("2-4 n1 write 1 info; 5-6 n1 read 1; 10-11 n2 read nil !").cause();
+
+    assertEquals(Cause.Kind.ACKED_UNREPLICATED, cause.kind());
+    assertEquals("returned before a majority had received it", cause.title());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

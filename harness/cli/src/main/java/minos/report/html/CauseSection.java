@@ -105,7 +105,8 @@ final class CauseSection {
     double x = x(step);
     if (step.station() == Cause.Station.RECEIVED && lanes.contains(step.detail())) {
       Svg.line(markup, x - columnWidth() / 2, y(step.detail()), x, y(step.node()), "class", "link");
-    } else if (step.station() == Cause.Station.ACKNOWLEDGED) {
+    } else if (step.station() == Cause.Station.ACKNOWLEDGED
+        || step.station() == Cause.Station.RETURNED) {
       Svg.line(markup, x, 0, x, lanes.size() * LANE_HEIGHT, "class", "promise");
     }
   }
@@ -130,12 +131,11 @@ final class CauseSection {
   private static String caption(Cause.Step step) {
     return switch (step.station()) {
       case RECEIVED -> "from " + step.detail();
-      // The first word is the verb: a read may have returned the write, in place of an
-      // acknowledgement.
+      // The first word is the verb: the write may also have been refused.
       case ACKNOWLEDGED -> step.detail().substring(0, step.detail().indexOf(' '));
       case ELECTED -> "leads";
       case ANSWERED -> "wrong answer";
-      case WRITTEN, SYNCED, WRITTEN_AGAIN, SKIPPED, DISCARDED, WENT_DOWN ->
+      case WRITTEN, SYNCED, RETURNED, WRITTEN_AGAIN, SKIPPED, DISCARDED, WENT_DOWN ->
           Cause.label(step.station()).replace('-', ' ');
     };
   }
