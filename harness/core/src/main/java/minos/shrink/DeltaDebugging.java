@@ -3,6 +3,7 @@ package minos.shrink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -18,16 +19,18 @@ final class DeltaDebugging {
    *
    * @param firstFailing returns the index of the first candidate that still fails; empty if none
    *     does
+   * @param isTimeUp ends the search, whose candidates grow with the square of the list
    * @return a subsequence that still fails
    */
-  static <T> List<T> reduce(List<T> whole, Function<List<List<T>>, OptionalInt> firstFailing) {
+  static <T> List<T> reduce(
+      List<T> whole, Function<List<List<T>>, OptionalInt> firstFailing, BooleanSupplier isTimeUp) {
     List<T> emptyCandidate = List.of();
     if (whole.isEmpty() || firstFailing.apply(List.of(emptyCandidate)).isPresent()) {
       return List.of();
     }
     List<T> current = List.copyOf(whole);
     int parts = 2;
-    while (current.size() > 1) {
+    while (current.size() > 1 && !isTimeUp.getAsBoolean()) {
       List<List<T>> candidates = complements(current, Math.min(parts, current.size()));
       OptionalInt failing = firstFailing.apply(candidates);
       if (failing.isPresent()) {

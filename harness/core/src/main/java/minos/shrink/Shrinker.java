@@ -95,7 +95,7 @@ public final class Shrinker {
       reduceFaultGroups();
     }
     int seedsMax = trials.areRunsCheap() ? SEEDS_MAX : 1;
-    for (; seedCount <= seedsMax; seedCount *= SEEDS_GROWTH_FACTOR) {
+    for (; seedCount <= seedsMax && !trials.isTimeUp(); seedCount *= SEEDS_GROWTH_FACTOR) {
       RunSchedule before;
       do {
         before = current;
@@ -167,7 +167,8 @@ public final class Shrinker {
                 description,
                 candidates.stream()
                     .map(candidate -> replaceList.apply(current, candidate))
-                    .toList()));
+                    .toList()),
+        trials::isTimeUp);
   }
 
   /**
@@ -240,7 +241,8 @@ public final class Shrinker {
               "operations",
               candidates.stream().map(current::withOps).toList(),
               isLargeReduction ? Math.max(seedCount, LARGE_REDUCTION_SEEDS) : seedCount);
-        });
+        },
+        trials::isTimeUp);
   }
 
   /** Finds the earliest end that still fails, by binary search. */

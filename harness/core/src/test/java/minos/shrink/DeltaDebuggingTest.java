@@ -48,7 +48,23 @@ class DeltaDebuggingTest {
             }
           }
           return OptionalInt.empty();
-        });
+        },
+        () -> false);
+  }
+
+  @Test
+  void builds_no_further_candidates_when_the_time_is_up() {
+    List<Integer> kept =
+        DeltaDebugging.reduce(
+            list(1000),
+            candidates -> {
+              asked += candidates.size();
+              return OptionalInt.empty();
+            },
+            () -> asked > 1);
+
+    assertEquals(list(1000), kept);
+    assertEquals(3, asked);
   }
 
   private static List<Integer> list(int size) {
