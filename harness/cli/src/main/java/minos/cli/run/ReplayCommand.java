@@ -78,7 +78,7 @@ public final class ReplayCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of repetitions, to measure how often it fails (default: until a failure of real"
-              + " programs shows, at most 4; for a scenario, as many as confirm a fix).")
+              + " programs shows, 4 to 12; for a scenario, as many as confirm a fix).")
   private @Nullable Integer requestedTimes;
 
   @Option(

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.ConsoleRuns;
@@ -31,6 +33,7 @@ import minos.run.series.Footprint;
 import minos.run.series.TestRunner;
 import minos.scenario.AcceptedFindings;
 import minos.scenario.TimedSearch;
+import minos.time.RealTime;
 
 /**
  * Repeats a run, and says whether it came out as before.
@@ -39,7 +42,13 @@ import minos.scenario.TimedSearch;
  */
 record RunReplay(
     Console console, InstalledExtensions extensions, Optional<RunFolder> recorded, Path results) {
-  private static final int TRIES = 4;
+  /** One for each way to repeat a run. */
+  private static final int TRIES_MIN = 4;
+
+  private static final int TRIES_MAX = 12;
+
+  /** Further tries begin only within this time, so a slow store gets no more than the minimum. */
+  private static final Duration TRYING_TIME = Duration.ofMinutes(1);
 
   /** Returns the exit code. */
   int run(Test plainTest, Optional<Integer> requestedTimes) throws Exception {
@@ -110,6 +119,9 @@ record RunReplay(
         own.stream().allMatch(it -> accepted.entryFor(it, workload).isPresent())
             ? accepted.without(own, workload)
             : accepted;
+    RealTime clock = new RealTime();
+    ToIntFunction<ReplayRuns.Tally> tries =
+        any -> clock.nanos() < TRYING_TIME.toNanos() ? TRIES_MAX : TRIES_MIN;
     ReplayRuns.Tally tally =
         ReplayRuns.perform(
             console,
@@ -119,9 +131,9 @@ record RunReplay(
                         ways.get(number % ways.size())
                             .withNodeChecks(test.faults().checksNodes())
                             .with(RunOptions.FAIL_FAST, others.entries().isEmpty())),
-                Footprint.oneRealRunAtATime(test),
-                /* passesNeeded= */ any -> TRIES,
-                /* runsMax= */ any -> TRIES,
+                Footprint.of(test, withRecordedFaults.system()),
+                /* passesNeeded= */ tries,
+                /* runsMax= */ tries,
                 /* endsAtFailure= */ true,
                 it -> others.entryFor(it, workload).isPresent(),
                 own.stream().map(it -> it.identity(workload).fingerprint()).toList()));
@@ -132,7 +144,9 @@ record RunReplay(
     console.say(
         "%d of %d runs passed; that confirms no fix, which needs the scenario that shrink writes"
             .formatted(tally.passed.runs(), tally.runs()));
-    return tally.failures.isEmpty() && tally.runs() == TRIES && 2 * tally.passed.runs() > TRIES
+    return tally.failures.isEmpty()
+            && tally.runs() >= TRIES_MIN
+            && 2 * tally.passed.runs() > tally.runs()
         ? ExitCode.VALID
         : ExitCode.UNKNOWN;
   }
