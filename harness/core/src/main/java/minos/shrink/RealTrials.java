@@ -56,6 +56,11 @@ public final class RealTrials<R> implements Trials {
   /** The smallest run's mean time to failure under load. */
   private long meanNanosToFailure;
 
+  /** The smallest schedule with a generated load that has failed twice. */
+  private Optional<Load> smallestLoad = Optional.empty();
+
+  private record Load(RunSchedule rounds, long meanNanosToFailure) {}
+
   /** Receives progress reports. */
   public interface Listener {
     Listener NONE = new Listener() {};
@@ -117,12 +122,7 @@ public final class RealTrials<R> implements Trials {
    */
   public RunSchedule reproduce() {
     runs.run(search);
-    search
-        .found()
-        .ifPresent(it -> {
-          smallest = it.run();
-          meanNanosToFailure = it.meanNanosToFailure();
-        });
+    search.found().ifPresent(it -> accept(it.run(), it.meanNanosToFailure()));
     return smallest.schedule();
   }
 
@@ -250,11 +250,17 @@ public final class RealTrials<R> implements Trials {
     if (batch.failed.isEmpty()) {
       return false;
     }
-    smallest = failure;
-    meanNanosToFailure =
-        (failure.failedAtNanos() + nanosUnderLoad(batch, failure.schedule()))
-            / (1 + batch.failed.size());
+    long nanos = failure.failedAtNanos() + nanosUnderLoad(batch, failure.schedule());
+    accept(failure, nanos / (1 + batch.failed.size()));
     return true;
+  }
+
+  private void accept(FailedRun<R> run, long meanNanos) {
+    smallest = run;
+    meanNanosToFailure = meanNanos;
+    if (run.schedule().generatedLoadDuration().isPresent()) {
+      smallestLoad = Optional.of(new Load(run.schedule(), meanNanos));
+    }
   }
 
   /** How long the ended runs of a schedule took to fail, or to pass. */
@@ -297,26 +303,29 @@ public final class RealTrials<R> implements Trials {
     if (schedule.generatedLoadDuration().isPresent()) {
       return measureUnderLoad(schedule);
     }
-    // The same few operations win a race only now and then. If the original load has failed soon,
-    // its many operations fail more often.
-    boolean hasBetterLoad = RESULT_MTTF_FACTOR * recorded.failedAtNanos() <= LOAD_MAX.toNanos();
+    // The same few operations win a race only now and then; the many of a load fail more often.
+    Optional<Load> betterLoad = smallestLoad.or(this::recordedLoadIfQuick);
     CandidateBatches<R>.Batch batch =
         repeat(
             schedule,
             RESULT_REPEATS,
-            it -> hasBetterLoad && it.passedRuns > 0,
+            it -> betterLoad.isPresent() && it.passedRuns > 0,
             /* reserveNanos= */ 0);
-    if (!hasBetterLoad || batch.passedRuns == 0 || runner.isOver()) {
+    if (betterLoad.isEmpty() || batch.passedRuns == 0 || runner.isOver()) {
       return new Result<>(
           smallest, smallest, batch.startedRuns, batch.failed.size(), Optional.empty());
     }
     beforeRepeats.run();
-    meanNanosToFailure = recorded.failedAtNanos();
+    meanNanosToFailure = betterLoad.get().meanNanosToFailure();
+    return measureUnderLoad(betterLoad.get().rounds());
+  }
+
+  private Optional<Load> recordedLoadIfQuick() {
     RunSchedule original = recorded.schedule();
-    return measureUnderLoad(
-        original
-            .truncatedAt(recorded.failedAtNanos())
-            .asRounds(original.clientCount(), Duration.ZERO));
+    long nanos = recorded.failedAtNanos();
+    return Optional.of(original.truncatedAt(nanos).asRounds(original.clientCount(), Duration.ZERO))
+        .filter(any -> RESULT_MTTF_FACTOR * nanos <= LOAD_MAX.toNanos())
+        .map(rounds -> new Load(rounds, nanos));
   }
 
   /**

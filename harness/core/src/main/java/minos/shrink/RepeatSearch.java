@@ -19,8 +19,8 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   /** A schedule that has failed once gets so many further runs. */
   static final int REPEATS = 2;
 
-  /** A run of the original test takes about as long as two of these. */
-  private static final int CANDIDATES_PER_ORIGINAL_TEST = 3;
+  /** So many untried candidates come before a run of the original test, which takes longer. */
+  private static final int UNTRIED_IN_A_ROW = 3;
 
   private final Candidates<R> candidates;
   private final Optional<Reduction> originalTest;
@@ -86,8 +86,10 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   private void queueNextPass() {
     List<Reduction> all =
         failures.reversed().stream().flatMap(it -> candidates.of(it, passes).stream()).toList();
-    for (int from = 0; from < all.size(); from += CANDIDATES_PER_ORIGINAL_TEST) {
-      queue.addAll(all.subList(from, Math.min(all.size(), from + CANDIDATES_PER_ORIGINAL_TEST)));
+    // Candidates that have passed before fail less often than the original test.
+    int inARow = passes == 0 ? UNTRIED_IN_A_ROW : 1;
+    for (int from = 0; from < all.size(); from += inARow) {
+      queue.addAll(all.subList(from, Math.min(all.size(), from + inARow)));
       originalTest.ifPresent(queue::add);
     }
     passes++;
@@ -105,7 +107,7 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
     } else if (candidate.isOriginalTest()) {
       failures.add(failure);
       candidates.of(failure, /* earlierPasses= */ 0).stream()
-          .limit(CANDIDATES_PER_ORIGINAL_TEST)
+          .limit(UNTRIED_IN_A_ROW)
           .toList()
           .reversed()
           .forEach(queue::addFirst);

@@ -298,6 +298,39 @@ class RealTrialsTest {
   }
 
   @Test
+  void returns_to_the_load_that_failed_reliably_if_its_few_operations_also_pass() {
+    AtomicInteger races = new AtomicInteger();
+    RealTrials.Result<String> result =
+        shrinkWith(
+            LONG,
+            fiveKills(),
+            false,
+            schedule ->
+                schedule.generatedLoadDuration().isPresent()
+                    ? new Loaded(schedule)
+                    : new Immediate(
+                        schedule, it -> isStale(it) && races.incrementAndGet() % 3 > 0));
+
+    assertEquals(2, result.smallest().schedule().operationCount());
+    assertTrue(result.repeated().schedule().generatedLoadDuration().isPresent());
+    assertEquals(10, result.failedRepeats());
+  }
+
+  /** A run that fails under a generated load, which happens to have the operations of WHOLE. */
+  private record Loaded(RunSchedule schedule) implements ScheduleExecution<String> {
+    @Override
+    public Ending<String> execute() {
+      FailedRun<String> ops = failed(WHOLE, "run");
+      return new Ending.Failed<>(
+          new FailedRun<>(
+              schedule, ops.history(), ops.contradiction(), List.of(), List.of(), "run"));
+    }
+
+    @Override
+    public void cancel() {}
+  }
+
+  @Test
   void shrinks_another_failure_of_the_original_test_if_the_recorded_faults_never_fail_again() {
     RunSchedule recorded = WHOLE.withFaults(List.of(kill("n1", 4)));
     RunSchedule drawnAnew = WHOLE.withFaults(List.of(kill("n2", 2), kill("n3", 6)));

@@ -3,6 +3,7 @@ package minos.cli.shrink;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ import minos.run.series.TestRunner;
 import minos.scenario.RunShrinker;
 import minos.text.MinosCommandName;
 import minos.time.Durations;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,12 +66,16 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  minos run --in sim --flaw RD01 --time 60s --seed 4",
-      "  minos shrink latest                   at most 60 s",
+      "  minos shrink latest                   ends when nothing smaller fails",
       "  minos replay latest                   repeat the smallest run",
       "  minos shrink latest-failed            the latest run with a violation",
-      "  minos shrink latest --budget 5m       for a store that starts slowly"
+      "  minos shrink latest --budget 20m      for a rare failure, or a slow store"
     })
 public final class ShrinkCommand implements Callable<Integer> {
+  private static final Duration SIMULATED_BUDGET = Duration.ofMinutes(1);
+
+  /** A minute has room for only about ten runs of real servers, too few for a deep failure. */
+  private static final Duration REAL_BUDGET = Duration.ofMinutes(5);
 
   private final Console console;
   private final InstalledExtensions extensions;
@@ -80,11 +86,10 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = "--budget",
       paramLabel = "60s",
-      defaultValue = "60s",
       description =
           "Real time limit for everything; the result is the smallest run that failed by then"
-              + " (default: ${DEFAULT-VALUE}).")
-  private Duration budget = Duration.ZERO;
+              + " (default: 60s in the simulation, else 5m).")
+  private @Nullable Duration requestedBudget;
 
   @Mixin private ResultsOption results = new ResultsOption();
 
@@ -95,9 +100,14 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
-    BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 60s");
-    TestRunner runner = new TestRunner().within(budget);
-    RecordedRun recorded = RecordedRun.read(chooseRun());
+    BadArguments.unless(
+        !Duration.ZERO.equals(requestedBudget), "--budget 0s: must be longer than 0, such as 60s");
+    RunFolder folder = chooseRun();
+    Duration usualBudget =
+        RunInfo.read(folder).test().isSimulated() ? SIMULATED_BUDGET : REAL_BUDGET;
+    TestRunner runner =
+        new TestRunner().within(Objects.requireNonNullElse(requestedBudget, usualBudget));
+    RecordedRun recorded = RecordedRun.read(folder);
     Test test = recorded.info().test();
     SystemUnderTest system = extensions.system(test.deployment());
     Workload workload = extensions.workload(test);
@@ -122,7 +132,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
     return runner.isOver()
         ? ": the run could not be repeated within --budget %s; allow more time"
-            .formatted(Durations.label(budget))
+            .formatted(Durations.label(Duration.ofNanos(runner.budgetNanos())))
         : ": the run does not fail when it is repeated, so there is nothing to shrink";
   }
 

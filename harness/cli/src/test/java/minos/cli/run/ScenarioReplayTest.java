@@ -7,12 +7,14 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.cli.Console;
 import minos.cli.TestCommandLine;
@@ -22,6 +24,8 @@ import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.results.FileAccessException;
 import minos.results.PassedReplays;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
 import minos.results.Scenario;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
@@ -105,6 +109,38 @@ class ScenarioReplayTest {
         replay.out().contains("failed 9 of 10 before, 0 of 2 now"), replay.out() + replay.err());
     assertTrue(
         run.out().contains("--nodes 3") && run.out().contains("--keys 2"), run.out() + run.err());
+  }
+
+  @Test
+  void draws_the_faults_of_an_original_test_with_its_own_seed_in_every_run(@TempDir Path folder)
+      throws Exception {
+    minos.run.Test original =
+        minos.run.Test.of(
+            OPTIONS.with(RunOptions.FAULTS, "kill").with(RunOptions.TIME, Duration.ofSeconds(10)));
+    Path file = folder.resolve("bug.json");
+    Files.writeString(file, Scenario.of(original, 3, 4, Optional.empty()).toJson());
+    Path results = folder.resolve("results");
+
+    TestCommandLine.Result replay =
+        TestCommandLine.withoutDocker()
+            .run("replay", file.toString(), "--times", "2", "--results", results.toString());
+
+    assertTrue(replay.out().contains("the original test"), replay.out() + replay.err());
+    try (Stream<Path> files = Files.walk(results)) {
+      List<Path> runs = files.filter(it -> it.endsWith("run.json")).map(Path::getParent).toList();
+      assertEquals(2, runs.size());
+      for (Path run : runs) {
+        minos.run.Test test = RunInfo.read(new RunFolder(run)).test();
+        assertEquals(original.faults(), test.faults());
+        assertEquals(original.seed(), test.seed());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, false", "3, true"})
+  void cannot_confirm_a_fix_after_too_few_failures(int failedOfTen, boolean canConfirm) {
+    assertEquals(canConfirm, scenario(failedOfTen).canConfirmFix());
   }
 
   @Test
