@@ -344,6 +344,7 @@ class HistoryReaderTest {
             + " strings",
         "{:process 0 :type}|1:18: key :type has no value",
         "{:process 0 :type :ok :f :r :value 1/2}|1:36: 1/2 is not a valid number",
+        "{:process 0 :type :ok :f :r :value null}|1:36: EDN has no null; write nil",
         "{:process 0 :type :ok :f :r :value 0x10}|1:36: 0x10 is not a valid number",
         "{:process \"0|1:13: the file ends within a string",
         "{:process ]}|1:11: found ], expected a value",

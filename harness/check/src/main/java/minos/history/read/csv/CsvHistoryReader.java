@@ -166,6 +166,15 @@ public final class CsvHistoryReader {
     if (row.stream().allMatch(Cell::isBlank) || isRepeatedHeader(row)) {
       return true;
     }
+    if (isReorderedHeader(row)) {
+      // Even a lenient reading ends here, since it would misread all further rows.
+      throw new MalformedHistoryException(
+          problems.file(),
+          rows.line(),
+          /* column= */ 1,
+          "a second header has the columns of line %d in another order; give all parts the same order"
+              .formatted(headerLine));
+    }
     if (mayBeTruncated()
         && fieldNames.reading(ReadingOption.LAST_LINE).equals(Optional.of("truncated"))) {
       return true;
@@ -217,6 +226,12 @@ public final class CsvHistoryReader {
     return row.size() == header.size()
         && IntStream.range(1, row.size())
             .allMatch(at -> row.get(at).text().equals(header.get(at).text()));
+  }
+
+  private boolean isReorderedHeader(List<Cell> row) {
+    return row.size() == header.size()
+        && row.stream()
+            .allMatch(cell -> header.stream().anyMatch(it -> it.text().equals(cell.text())));
   }
 
   private void parseAndAdd(List<Cell> row) throws MalformedHistoryException {

@@ -211,6 +211,9 @@ public final class EdnReader {
       case "nil" -> null;
       case "true" -> true;
       case "false" -> false;
+      // As a symbol it would be the text "null", which nobody has written.
+      case "null" ->
+          new UnsupportedForm(text, beginLine, beginColumn, "EDN has no null; write nil");
       default -> new Word(text);
     };
   }

@@ -2,6 +2,7 @@ package minos.history.read.csv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,6 +42,16 @@ class CsvHistoryReaderTest {
       })
   void is_read_by_the_names_of_its_columns(String text) throws Exception {
     assertEquals(WRITE, read(text));
+  }
+
+  @Test
+  void is_refused_if_a_later_part_has_its_columns_in_another_order() {
+    String text =
+        "process,type,f,key,value\n0,invoke,write,x,3\nprocess,type,f,value,key\n0,ok,write,,x\n";
+
+    String message = assertThrows(MalformedHistoryException.class, () -> read(text)).getMessage();
+
+    assertTrue(message.contains("3:1: a second header has the columns of line 1"), message);
   }
 
   /** A blank after each separator means nothing, but leaves every row to the slow parser. */
