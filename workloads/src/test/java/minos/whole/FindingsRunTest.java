@@ -226,7 +226,7 @@ class FindingsRunTest {
       assertEnds(run, 1);
     }
     try (MinosProcess shrink = minos("shrink", "latest")) {
-      assertEnds(shrink, 1, ", or another sign of that bug", "kill n1");
+      assertEnds(shrink, 1, "must still show a contradiction", "kill n1");
     }
     Path unused = describe("correct");
     try (MinosProcess replay =

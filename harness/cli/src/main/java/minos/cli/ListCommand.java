@@ -196,6 +196,9 @@ final class ListCommand implements Callable<Integer> {
         WorkloadSettings.BALLAST,
         "largest value of a described store's ballast: 1k to 1m, or off (1m under dense faults)");
     settings.put(
+        WorkloadSettings.MIN_OPERATIONS,
+        "the load goes on past its time until it has so many operations (all workloads)");
+    settings.put(
         PowerLossRule.SETTING,
         "which unsynced writes plain processes can lose: linux (as on ext4 or XFS; default) or"
             + " posix (loses more)");

@@ -27,8 +27,11 @@ public final class ScheduleSizeText {
     parts.add(
         schedule
             .generatedLoadDuration()
-            .map(loadTime ->
-                "a round of %s, repeated for %s".formatted(length, Durations.label(loadTime)))
+            .map(Durations::label)
+            .map(load ->
+                schedule.faults().isEmpty()
+                    ? "a load of " + load
+                    : "a round of %s, repeated for %s".formatted(length, load))
             .orElse(length));
     return String.join(", ", parts);
   }

@@ -27,6 +27,7 @@ import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
+import minos.run.WorkloadSettings;
 import minos.run.series.Footprint;
 import minos.shrink.FailedRun;
 import minos.shrink.RealTrials;
@@ -221,7 +222,8 @@ public final class TimedSearch implements ShrinkSearch {
             .repeated()
             .recording()
             .map(this::scenarioTest)
-            .map(test -> result.sufficientLoad().map(test::withTime).orElse(test)),
+            .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
+            .map(test -> withMinOperations(test, result.meanOperationsToFailure())),
         result.failedRepeats(),
         result.repeats() - uncountedRuns,
         rounds,
@@ -229,6 +231,12 @@ public final class TimedSearch implements ShrinkSearch {
         List.copyOf(context.seenBeside()),
         // A suite finds other bugs by itself.
         isForSuite ? Map.of() : context.otherFindingRuns());
+  }
+
+  /** The simulation needs no minimum: its time does not depend on the store's speed. */
+  private static Test withMinOperations(Test test, long count) {
+    WorkloadSettings settings = test.clients().settings().withMinOperations(count);
+    return test.isSimulated() ? test : test.with(test.clients().with(settings));
   }
 
   /**

@@ -218,6 +218,7 @@ final class LoadPhase {
     return RunTrustCheck.outcome(
             result, request.test().clients().settings().availability(), request.checksInvariants())
         .mapFindings(RunCheck.BALLAST, RunMasker::maskCounterexample)
+        .withDoubts(RunTrustCheck.shortLoadDoubts(result, request.test()))
         .withDoubts(RunTrustCheck.coverageDoubts(notTested, result.stopped()))
         .withDoubts(
             cluster.foreignCall().map(RepeatabilityCheck::foreignThreadDoubts).orElse(List.of()));

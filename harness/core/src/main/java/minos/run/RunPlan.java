@@ -82,13 +82,15 @@ public record RunPlan(
    * @param script exact operations with times, which replace the load if present
    * @param finalReads reads after all faults are healed; ends by itself
    * @param nextAttempt what to try after a final read that did not succeed
+   * @param countMin a slow store gets a longer load, until so many operations have begun
    */
   public record Operations(
       Generator load,
       Optional<OpScript> script,
       Generator finalReads,
       UnaryOperator<Invocation> nextAttempt,
-      boolean hasUniqueValues) {}
+      boolean hasUniqueValues,
+      int countMin) {}
 
   /**
    * How the clients of a run send their operations.
@@ -184,7 +186,8 @@ public record RunPlan(
             ? NodeSwitchingGenerator.atEachNode(test.roles().clientNodes(), reads)
             : reads,
         failedRead -> NodeSwitchingGenerator.routeAnywhere(workload.nextAttempt(failedRead)),
-        workload.writesUniqueValues());
+        workload.writesUniqueValues(),
+        test.clients().settings().minOperations());
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

@@ -17,6 +17,9 @@ public record WorkloadSettings(Map<String, String> values) {
   /** Setting: the fraction of operations that must succeed. Every workload accepts it. */
   public static final String AVAILABILITY = "availability";
 
+  /** Setting: the load goes on until it has begun so many operations. Every workload accepts it. */
+  public static final String MIN_OPERATIONS = "min-operations";
+
   /** Setting: which servers answer reads, for stores that let clients choose. */
   public static final String READ_FROM = "read-from";
 
@@ -123,6 +126,26 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public int surge() {
     return count(SURGE, /* defaultValue= */ 1);
+  }
+
+  /**
+   * How many operations the load must begin; 0 if unset.
+   *
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
+   */
+  public int minOperations() {
+    return count(MIN_OPERATIONS, /* defaultValue= */ 0);
+  }
+
+  public WorkloadSettings withMinOperations(long count) {
+    return count == 0 ? this : with(MIN_OPERATIONS, Long.toString(count));
+  }
+
+  /** For a smaller run of a scenario, which may need fewer operations. */
+  public WorkloadSettings withoutMinOperations() {
+    Map<String, String> rest = new TreeMap<>(values);
+    rest.remove(MIN_OPERATIONS);
+    return new WorkloadSettings(rest);
   }
 
   /**

@@ -55,6 +55,10 @@ final class CandidateBatches<R> {
       this.isEnough = isEnough;
     }
 
+    List<FailedRun<R>> failedRuns() {
+      return failed.stream().map(Failed::run).toList();
+    }
+
     boolean hasFailure() {
       return !failed.isEmpty();
     }

@@ -56,6 +56,20 @@ public record FailedRun<R>(
         .toList();
   }
 
+  /** How many operations of the load had begun when the run failed. */
+  long operationsToFailure() {
+    long loadEndNanos =
+        schedule.generatedLoadDuration().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    long untilNanos = Math.min(failedAtNanos(), loadEndNanos);
+    long begun =
+        RecordedSchedules.invocations(history, schedule.clientCount()).stream()
+            .filter(op -> op.time() <= untilNanos)
+            .count();
+    return schedule.generatedLoadDuration().isEmpty()
+        ? Math.min(begun, schedule.ops().size())
+        : begun;
+  }
+
   /** Whether one of several nodes has led, so that another may lead in the next run. */
   boolean hasElectedLeader() {
     return schedule.nodeCount() > 1

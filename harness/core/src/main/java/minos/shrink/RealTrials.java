@@ -81,14 +81,24 @@ public final class RealTrials<R> implements Trials {
    * The smallest run that has failed, and how often its scenario has.
    *
    * @param repeated a failed run of the scenario: the smallest, or one with a generated load
+   * @param failures the repeats that have failed
    * @param sufficientLoad a time of generated load in which nearly every run would fail
    */
   public record Result<R>(
       FailedRun<R> smallest,
       FailedRun<R> repeated,
       int repeats,
-      int failedRepeats,
-      Optional<Duration> sufficientLoad) {}
+      List<FailedRun<R>> failures,
+      Optional<Duration> sufficientLoad) {
+    public int failedRepeats() {
+      return failures.size();
+    }
+
+    /** A slower build must get this far, or it would pass with the bug still in it. */
+    public long meanOperationsToFailure() {
+      return (long) failures.stream().mapToLong(FailedRun::operationsToFailure).average().orElse(0);
+    }
+  }
 
   /**
    * Creates the trials for a recorded failure.
@@ -178,6 +188,7 @@ public final class RealTrials<R> implements Trials {
         candidates.stream()
             .map(this::withTrialTiming)
             .filter(it -> !passedSchedules.contains(normalize(it.schedule())))
+            .filter(it -> recorded.contradiction().isEmpty() || it.schedule().hasOperations())
             .toList();
     // A run with fixed operations injects each fault only once, so it gets a second try.
     Iterator<Reduction> attempts =
@@ -296,7 +307,8 @@ public final class RealTrials<R> implements Trials {
   public Result<R> measureResult(Runnable beforeRepeats) {
     if (search.found().isEmpty()) {
       FailedRun<R> only = search.luckyRun().orElse(recorded);
-      return new Result<>(only, only, /* repeats= */ 0, /* failedRepeats= */ 0, Optional.empty());
+      return new Result<>(
+          only, only, /* repeats= */ 0, /* failures= */ List.of(), Optional.empty());
     }
     beforeRepeats.run();
     RunSchedule schedule = smallest.schedule();
@@ -313,7 +325,7 @@ public final class RealTrials<R> implements Trials {
             /* reserveNanos= */ 0);
     if (betterLoad.isEmpty() || batch.passedRuns == 0 || runner.isOver()) {
       return new Result<>(
-          smallest, smallest, batch.startedRuns, batch.failed.size(), Optional.empty());
+          smallest, smallest, batch.startedRuns, batch.failedRuns(), Optional.empty());
     }
     beforeRepeats.run();
     meanNanosToFailure = betterLoad.get().meanNanosToFailure();
@@ -342,7 +354,7 @@ public final class RealTrials<R> implements Trials {
                 search.luckyRun().isPresent() ? measured.smallest() : quickest,
                 quickest,
                 search.originalRuns(),
-                failures.size(),
+                failures,
                 /* sufficientLoad= */ Optional.empty()));
   }
 
@@ -357,8 +369,7 @@ public final class RealTrials<R> implements Trials {
     CandidateBatches<R>.Batch batch =
         repeat(schedule, RESULT_REPEATS, /* isEnough= */ any -> false, /* reserveNanos= */ 0);
     FailedRun<R> quickest =
-        batch.failed.stream()
-            .map(CandidateBatches.Failed::run)
+        batch.failedRuns().stream()
             .min(Comparator.comparingLong(FailedRun::failedAtNanos))
             .orElse(smallest);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
@@ -366,7 +377,7 @@ public final class RealTrials<R> implements Trials {
         smallest.schedule().generatedLoadDuration().isPresent() ? quickest : smallest,
         quickest,
         batch.startedRuns,
-        batch.failed.size(),
+        batch.failedRuns(),
         quickest
             .schedule()
             .generatedLoadDuration()

@@ -87,7 +87,7 @@ public record RunSchedule(
         new ClientPlan(
                 baseClients.workload(), clientCount, baseClients.rate(), baseClients.keyCount())
             .withIsolation(baseClients.isolation())
-            .with(baseClients.settings());
+            .with(baseClients.settings().withoutMinOperations());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
     // A "quiet" latency is constant except for the listed messages; apart() sets the latency.
     Optional<Latency> latency =
@@ -170,6 +170,10 @@ public record RunSchedule(
   /** The number of client operations, including final reads. */
   public int operationCount() {
     return ops.size() + finalReads.size();
+  }
+
+  boolean hasOperations() {
+    return generatedLoadDuration.isPresent() || operationCount() > 0;
   }
 
   /** The time of the last event, in nanoseconds since the run began. */

@@ -86,7 +86,8 @@ public final class SimulatedMapRun {
             opScript,
             finalReads,
             nextAttempt,
-            /* hasUniqueValues= */ false),
+            /* hasUniqueValues= */ false,
+            /* countMin= */ 0),
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new FaultPlan(
             faultScript.map(FaultScript::distinctFaults).orElse(kinds),

@@ -124,7 +124,12 @@ public record ProgramRun(Verdict verdict, RunResult result) {
     Generator reads = Generators.delay(QUIET_NANOS, withoutWaiting(usual.finalReads()));
     return new RunPlan(
         new RunPlan.Operations(
-            usual.load(), usual.script(), reads, usual.nextAttempt(), usual.hasUniqueValues()),
+            usual.load(),
+            usual.script(),
+            reads,
+            usual.nextAttempt(),
+            usual.hasUniqueValues(),
+            usual.countMin()),
         plan.clients(),
         plan.faults(),
         plan.loadDuration(),

@@ -117,7 +117,8 @@ final class HarnessBenchCommand implements Callable<Integer> {
             /* script= */ Optional.empty(),
             /* finalReads= */ Generators.nothing(),
             /* nextAttempt= */ read -> read,
-            /* hasUniqueValues= */ false),
+            /* hasUniqueValues= */ false,
+            /* countMin= */ 0),
         new RunPlan.Clients(
             CONCURRENCY,
             /* pipelineDepth= */ 1,

@@ -22,6 +22,7 @@ public final class SettingsValidator {
       List.of(
           WorkloadSettings.AVAILABILITY,
           WorkloadSettings.BALLAST,
+          WorkloadSettings.MIN_OPERATIONS,
           WorkloadSettings.READS,
           PowerLossRule.SETTING,
           RunChecker.CHECKS_SETTING);
@@ -40,6 +41,7 @@ public final class SettingsValidator {
       // Each call throws if its setting is malformed; the results are not needed.
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
+      int unusedCount = options.settings().minOperations();
       int unusedFactor = options.settings().surge();
       OptionalInt unusedBytes = options.settings().ballastBytes();
       String unusedPromise = options.settings().reads();

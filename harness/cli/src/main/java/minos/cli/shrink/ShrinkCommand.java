@@ -18,6 +18,7 @@ import minos.cli.options.ResultsOption;
 import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.local.ShellText;
+import minos.outcome.Cause;
 import minos.report.Paint;
 import minos.report.file.RunReportWriter;
 import minos.report.terminal.TerminalReport;
@@ -123,7 +124,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
     progress.printSummary(
         result.get().schedule(), result.get().runCount(), result.get().isComplete());
-    return report(result.get(), recorded.folder());
+    return report(result.get(), recorded);
   }
 
   private String whyNotShrunk(Test test, TestRunner runner) {
@@ -136,7 +137,8 @@ public final class ShrinkCommand implements Callable<Integer> {
         : ": the run does not fail when it is repeated, so there is nothing to shrink";
   }
 
-  private int report(RunShrinker.Result result, RunFolder original) throws FileAccessException {
+  private int report(RunShrinker.Result result, RecordedRun recorded) throws FileAccessException {
+    RunFolder original = recorded.folder();
     console.say("");
     for (Map.Entry<String, FinishedRun> other : result.otherRuns().entrySet()) {
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
@@ -164,9 +166,23 @@ public final class ShrinkCommand implements Callable<Integer> {
             Optional.of(smallest.info().repeatCommand(smallest.folder().path().toString())),
             /* isVerbose= */ false));
     saveScenario(result, smallest.folder());
+    if (hasOtherCause(smallest, recorded)) {
+      console.say(
+          "The smallest run has another cause than the original. These may be two bugs, so after"
+              + " your fix, also run:");
+      console.say(
+          "  %s replay %s"
+              .formatted(MinosCommandName.get(), ShellText.quote(original.path().toString())));
+    }
     return smallest.info().test().isSimulated()
         ? ExitCode.of(smallest.outcome().validity())
         : ExitCode.INVALID;
+  }
+
+  private static boolean hasOtherCause(FinishedRun smallest, RecordedRun original) {
+    Optional<Cause.Kind> before = original.outcome().cause().map(Cause::kind);
+    Optional<Cause.Kind> now = smallest.outcome().cause().map(Cause::kind);
+    return before.isPresent() && now.isPresent() && !before.equals(now);
   }
 
   private void saveScenario(RunShrinker.Result result, RunFolder folder)
@@ -181,6 +197,9 @@ public final class ShrinkCommand implements Callable<Integer> {
             : "The scenario, which failed in %d of %d runs:"
                 .formatted(scenario.failedRuns(), scenario.runs()));
     scenario.description().forEach(line -> console.say("  " + line));
+    if (!result.isComplete() && scenario.failedRuns() < scenario.runs()) {
+      console.say("Runs that the end of the budget cut off count as passed.");
+    }
     if (result.causes().size() > 1) {
       console.say(
           "It showed as: "

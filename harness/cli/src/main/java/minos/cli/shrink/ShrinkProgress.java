@@ -51,10 +51,9 @@ final class ShrinkProgress implements RunShrinker.Listener {
 
   private void printGoal(Finding finding) {
     printLine(
-        "each smaller run must still show the "
-            + Paint.harmless(
-                finding.isSeenByClients() ? finding.signature().describe() : finding.title())
-            + (finding.isSeenByClients() ? ", or another sign of that bug" : ""));
+        finding.isSeenByClients()
+            ? "each smaller run must still show a contradiction"
+            : "each smaller run must still show the " + Paint.harmless(finding.title()));
   }
 
   @Override

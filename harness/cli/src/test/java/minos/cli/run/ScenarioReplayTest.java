@@ -138,6 +138,26 @@ class ScenarioReplayTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1000, 0, fixed", "900000, 2, but min-operations is 900000"})
+  void passes_only_after_as_many_operations_as_its_failures_needed(
+      int needed, int exitCode, String text, @TempDir Path folder) throws Exception {
+    minos.run.Test slow =
+        minos.run.Test.of(
+            OPTIONS
+                .withParsed(RunOptions.RATE, "50")
+                .withParsed(RunOptions.SET, "min-operations=" + needed));
+    Path file = folder.resolve("bug.json");
+    Files.writeString(file, Scenario.of(slow, 10, 10, Optional.empty()).toJson());
+
+    TestCommandLine.Result replay =
+        TestCommandLine.withoutDocker()
+            .run("replay", file.toString(), "--results", folder.toString());
+
+    assertEquals(exitCode, replay.code(), replay.out() + replay.err());
+    assertTrue(replay.out().replaceAll("\\s+", " ").contains(text), replay.out());
+  }
+
+  @ParameterizedTest
   @CsvSource({"0, false", "1, false", "3, true"})
   void cannot_confirm_a_fix_after_too_few_failures(int failedOfTen, boolean canConfirm) {
     assertEquals(canConfirm, scenario(failedOfTen).canConfirmFix());

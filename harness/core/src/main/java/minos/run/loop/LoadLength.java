@@ -8,8 +8,8 @@ import minos.run.RunPlan;
 import minos.run.RunTimeouts;
 
 /**
- * Decides when the load ends: as planned, later if a slow store has had too few faults or
- * acknowledged writes, or earlier if the store breaks down under the dense schedule (short,
+ * Decides when the load ends: as planned, later if a slow store has had too few faults, operations
+ * or acknowledged writes, or earlier if the store breaks down under the dense schedule (short,
  * overlapping faults at the store's pace).
  */
 final class LoadLength {
@@ -78,7 +78,8 @@ final class LoadLength {
     }
     boolean needsMore =
         nemesis.needsMoreLoad(plannedNanos, overtimeNanos)
-            || (overtimeNanos < BASE_OVERTIME_NANOS && needsMoreWrites());
+            || (overtimeNanos < BASE_OVERTIME_NANOS && needsMoreWrites())
+            || recorder.startedOpCount() < plan.operations().countMin();
     return overtimeNanos >= overtimeMaxNanos() || !needsMore;
   }
 

@@ -24,6 +24,7 @@ import minos.outcome.RunCheck;
 import minos.outcome.stack.ErrorReport;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
+import minos.run.Test;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -122,6 +123,19 @@ public final class RunTrustCheck {
     List<NotTested> required =
         wasStopped ? List.of() : notTested.stream().filter(NotTested::isRequired).toList();
     return Doubt.of(RunCheck.COVERAGE, Doubt.Rank.CONSEQUENCE, NotTestedText.sentences(required));
+  }
+
+  /** A doubt if even a longer load did not get as far as the test demands. */
+  public static List<Doubt> shortLoadDoubts(RunResult result, Test test) {
+    long needed = test.clients().settings().minOperations();
+    long begun = result.totalCounts().invoked() - result.recovery().reads().succeeded();
+    if (begun >= needed || loadEndNanos(result) <= test.time().toNanos() || result.stopped()) {
+      return List.of();
+    }
+    String why =
+        "The load had only %d operations after %s, but min-operations is %d; raise the time, since the store is too slow for it."
+            .formatted(begun, formatSeconds(loadEndNanos(result)), needed);
+    return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, List.of(why));
   }
 
   private static List<Doubt> progressDoubts(RunResult result) {
