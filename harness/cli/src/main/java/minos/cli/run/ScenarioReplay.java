@@ -15,6 +15,8 @@ import minos.execution.RunRequest;
 import minos.outcome.Finding;
 import minos.report.Paint;
 import minos.results.Scenario;
+import minos.run.Test;
+import minos.run.WorkloadSettings;
 import minos.run.series.Footprint;
 import minos.scenario.AcceptedFindings;
 import minos.scenario.ScheduleSizeText;
@@ -35,7 +37,8 @@ record ScenarioReplay(Console console, Scenario scenario) {
         soFar -> requestedRuns.orElseGet(() -> requiredRuns(soFar));
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
 
-    String workload = first.test().clients().workload();
+    Test test = withAllRecordedOperations(first.test());
+    String workload = test.clients().workload();
     AcceptedFindings others =
         AcceptedFindings.of(first.system()).without(scenario.measured().causes());
     // Without its causes, a scenario of an earlier version knows its bug only by the symptom.
@@ -47,7 +50,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
         ReplayRuns.perform(
             console,
             new ReplayRuns.Plan(
-                number -> first.with(first.test().withSeed(scenario.seedOfRun(number))),
+                number -> first.with(test.withSeed(scenario.seedOfRun(number))),
                 Footprint.of(first.test(), first.system()),
                 passesNeeded,
                 soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
@@ -61,6 +64,15 @@ record ScenarioReplay(Console console, Scenario scenario) {
       console.say("fixed");
     }
     return ExitCode.of(validity);
+  }
+
+  /** A scenario of an earlier version has no minimum, but its recorded operations tell one. */
+  static Test withAllRecordedOperations(Test test) {
+    WorkloadSettings settings = test.clients().settings();
+    int recorded = test.clients().ops().map(it -> it.load().size()).orElse(0);
+    return test.isSimulated() || settings.minOperations() > 0
+        ? test
+        : test.with(test.clients().with(settings.withMinOperations(recorded)));
   }
 
   private void printResult(ReplayRuns.Tally tally, String workload) {

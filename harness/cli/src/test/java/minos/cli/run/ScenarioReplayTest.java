@@ -22,11 +22,13 @@ import minos.cluster.PowerLossRule;
 import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
+import minos.history.Op;
 import minos.results.FileAccessException;
 import minos.results.PassedReplays;
 import minos.results.RunFolder;
 import minos.results.RunInfo;
 import minos.results.Scenario;
+import minos.run.OpScript;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
 import org.junit.jupiter.api.DisplayName;
@@ -155,6 +157,17 @@ class ScenarioReplayTest {
 
     assertEquals(exitCode, replay.code(), replay.out() + replay.err());
     assertTrue(replay.out().replaceAll("\\s+", " ").contains(text), replay.out());
+  }
+
+  @Test
+  void sends_all_recorded_operations_of_a_scenario_that_names_no_minimum() {
+    minos.run.Test real = minos.run.Test.of(OPTIONS.with(RunOptions.WORLD, World.PROCESS));
+    Op read = new Op(0, 0, 0, Op.Type.INVOKE, "read", 1L, null, Map.of());
+    minos.run.Test stored =
+        real.with(real.clients().withOps(new OpScript(List.of(read, read), List.of(read))));
+
+    assertEquals(
+        2, ScenarioReplay.withAllRecordedOperations(stored).clients().settings().minOperations());
   }
 
   @ParameterizedTest
