@@ -82,9 +82,14 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     }
 
     Test buildTest(Reduction candidate) {
-      return candidate.isOriginalTest()
-          ? withNodeChecks(templateTest)
-          : buildTest(candidate.schedule());
+      if (!candidate.isOriginalTest()) {
+        return buildTest(candidate.schedule());
+      }
+      // The seeds are those of a replay: only a test that draws faults keeps its own.
+      return withNodeChecks(
+          templateTest.drawsFaults()
+              ? templateTest
+              : templateTest.withSeed(candidate.schedule().seed()));
     }
 
     private Test withNodeChecks(Test test) {

@@ -90,7 +90,7 @@ public final class TimedSearch implements ShrinkSearch {
             // If the run chose the node of each operation, a replay would miss the leader whenever
             // another node is elected.
             /* keepsOperations= */ !job.system().clientsSwitchNodes(),
-            test.drawsFaults(),
+            /* isGenerated= */ test.faults().script().isEmpty() && test.clients().ops().isEmpty(),
             Footprint.of(test, job.system()),
             job.runner(),
             candidate -> new ShrinkCandidateRun(context, candidate),

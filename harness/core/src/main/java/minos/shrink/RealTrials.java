@@ -106,14 +106,14 @@ public final class RealTrials<R> implements Trials {
    * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
    *     with faults or a leader generates new operations, because the recorded ones would go to the
    *     wrong node if another node becomes leader
-   * @param hasDrawnFaults whether the recorded test drew its faults, so that another run of it may
-   *     fail in another way
+   * @param isGenerated whether the recorded test drew its operations and faults, so that another
+   *     run of it may fail in another way
    * @param runFactory creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
       FailedRun<R> recorded,
       boolean keepsOperations,
-      boolean hasDrawnFaults,
+      boolean isGenerated,
       Footprint footprint,
       TestRunner runner,
       Function<Reduction, ScheduleExecution<R>> runFactory,
@@ -123,7 +123,7 @@ public final class RealTrials<R> implements Trials {
     this.runner = runner;
     this.runs = new CandidateBatches<>(runFactory, footprint, runner, listener);
     this.smallest = recorded;
-    this.search = new RepeatSearch<>(recorded, hasDrawnFaults, this::firstCandidates);
+    this.search = new RepeatSearch<>(recorded, isGenerated, this::firstCandidates);
   }
 
   /**

@@ -4,16 +4,19 @@ package minos.shrink;
  * A smaller schedule to try.
  *
  * @param description a few words on what is kept or removed
- * @param isOriginalTest whether the run draws its own faults, as the recorded test did. The
- *     schedule then tells only what that one had
+ * @param isOriginalTest whether the run draws its operations and faults, as the recorded test did.
+ *     The schedule then tells only what that one had
  */
 public record Reduction(String description, RunSchedule schedule, boolean isOriginalTest) {
   public Reduction(String description, RunSchedule schedule) {
     this(description, schedule, /* isOriginalTest= */ false);
   }
 
-  static Reduction originalTest(RunSchedule recorded) {
-    return new Reduction("the original test", recorded, /* isOriginalTest= */ true);
+  static Reduction originalTest(RunSchedule recorded, int seedOffset) {
+    return new Reduction(
+        "the original test",
+        recorded.withSeed(recorded.seed() + seedOffset),
+        /* isOriginalTest= */ true);
   }
 
   /**

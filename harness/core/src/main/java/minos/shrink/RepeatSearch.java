@@ -23,7 +23,7 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   private static final int UNTRIED_IN_A_ROW = 3;
 
   private final Candidates<R> candidates;
-  private final Optional<Reduction> originalTest;
+  private final boolean isGenerated;
   private final Deque<Reduction> queue = new ArrayDeque<>();
   private final Map<Reduction, Suspect<R>> repeats = new IdentityHashMap<>();
 
@@ -60,10 +60,9 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
     }
   }
 
-  RepeatSearch(FailedRun<R> recorded, boolean hasDrawnFaults, Candidates<R> candidates) {
+  RepeatSearch(FailedRun<R> recorded, boolean isGenerated, Candidates<R> candidates) {
     this.candidates = candidates;
-    this.originalTest =
-        Optional.of(Reduction.originalTest(recorded.schedule())).filter(any -> hasDrawnFaults);
+    this.isGenerated = isGenerated;
     failures.add(recorded);
   }
 
@@ -90,7 +89,9 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
     int inARow = passes == 0 ? UNTRIED_IN_A_ROW : 1;
     for (int from = 0; from < all.size(); from += inARow) {
       queue.addAll(all.subList(from, Math.min(all.size(), from + inARow)));
-      originalTest.ifPresent(queue::add);
+      if (isGenerated) {
+        queue.add(Reduction.originalTest(failures.getFirst().schedule(), supplied + queue.size()));
+      }
     }
     passes++;
   }

@@ -465,7 +465,7 @@ class RealTrialsTest {
       long seconds,
       RunSchedule whole,
       boolean keepsOperations,
-      boolean hasDrawnFaults,
+      boolean isGenerated,
       Function<Reduction, ScheduleExecution<String>> runs) {
     TestRunner runner = new TestRunner(1).within(Duration.ofSeconds(seconds));
     RealTrials.Listener listener =
@@ -484,7 +484,7 @@ class RealTrialsTest {
         new RealTrials<>(
             failed(whole, "recorded"),
             keepsOperations,
-            hasDrawnFaults,
+            isGenerated,
             new Footprint("kv", false, true),
             runner,
             runs,
