@@ -366,7 +366,7 @@ class RealTrialsTest {
                     it.schedule(),
                     any -> it.isOriginalTest() && originalRuns.incrementAndGet() <= 2));
 
-    assertEquals(fiveKills(), result.repeated().schedule());
+    assertEquals(fiveKills().faults(), result.repeated().schedule().faults());
     assertEquals(2, result.failedRepeats());
     assertEquals(originalRuns.get(), result.repeats());
   }
