@@ -165,7 +165,6 @@ public final class ShrinkCommand implements Callable<Integer> {
             console.columns(),
             Optional.of(smallest.info().repeatCommand(smallest.folder().path().toString())),
             /* isVerbose= */ false));
-    saveScenario(result, smallest.folder());
     if (hasOtherCause(smallest, recorded)) {
       console.say(
           "The smallest run has another cause than the original. These may be two bugs, so after"
@@ -174,6 +173,7 @@ public final class ShrinkCommand implements Callable<Integer> {
           "  %s replay %s"
               .formatted(MinosCommandName.get(), ShellText.quote(original.path().toString())));
     }
+    saveScenario(result, smallest.folder());
     return smallest.info().test().isSimulated()
         ? ExitCode.of(smallest.outcome().validity())
         : ExitCode.INVALID;
