@@ -74,6 +74,7 @@ class DocPagesTest {
   }
 
   @ParameterizedTest
+  @Tag("nightly") // over three minutes, which CI does not have
   @MethodSource("minos.DocPage#all")
   void works_and_prints_what_is_shown(DocPage page) throws Exception {
     int shown = 0;
