@@ -49,7 +49,7 @@ class CsvHistoryReaderTest {
     String text =
         "process,type,f,key,value\n0,invoke,write,x,3\nprocess,type,f,value,key\n0,ok,write,,x\n";
 
-    String message = assertThrows(MalformedHistoryException.class, () -> read(text)).getMessage();
+    String message = assertThrows(MalformedHistoryException.class, () -> read(text)).toString();
 
     assertTrue(message.contains("3:1: a second header has the columns of line 1"), message);
   }
