@@ -177,7 +177,7 @@ public final class RealTrials<R> implements Trials {
       reductions.removeIf(
           reduction -> RunSchedule.BY_SIZE.compare(reduction.schedule(), current) >= 0);
     }
-    return reductions;
+    return List.copyOf(reductions);
   }
 
   @Override
