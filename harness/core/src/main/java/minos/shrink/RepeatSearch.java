@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import minos.shrink.ScheduleExecution.Ending;
 
@@ -25,7 +24,7 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   private final Candidates<R> candidates;
   private final boolean isGenerated;
   private final Deque<Reduction> queue = new ArrayDeque<>();
-  private final Map<Reduction, Suspect<R>> repeats = new IdentityHashMap<>();
+  private final IdentityHashMap<Reduction, Suspect<R>> repeats = new IdentityHashMap<>();
 
   /** The failures of the original test, the recorded one first. */
   private final List<FailedRun<R>> failures = new ArrayList<>();
@@ -99,7 +98,7 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   void onEnd(Reduction candidate, Ending<R> ending) {
     Suspect<R> suspect = repeats.remove(candidate);
     if (!(ending instanceof Ending.Failed<R>(FailedRun<R> failure))) {
-      if (suspect != null && ending instanceof Ending.Passed) {
+      if (suspect != null && ending instanceof Ending.Passed<R>) {
         suspect.nanosUnderLoad += candidate.schedule().generatedLoadNanos();
       }
     } else if (suspect != null) {
