@@ -301,9 +301,11 @@ public record RunSchedule(
 
   /** A copy whose leader-targeted faults hit the current leader, not the recorded node. */
   public RunSchedule retargetLeader(SystemUnderTest system) {
-    return system.tellsWhoLeads()
-        ? withFaults(faults.stream().map(FaultScript.Entry::retargetLeader).toList())
-        : this;
+    return system.tellsWhoLeads() ? retargetLeader() : this;
+  }
+
+  RunSchedule retargetLeader() {
+    return withFaults(faults.stream().map(FaultScript.Entry::retargetLeader).toList());
   }
 
   RunSchedule withClientCount(int count) {
@@ -346,6 +348,13 @@ public record RunSchedule(
                 .filter(fault -> fault.startNanos() <= nanos)
                 .map(fault -> clearEndIfAfter(nanos, fault))
                 .toList());
+  }
+
+  /** A copy without the operations and faults that begin before this time, which becomes zero. */
+  RunSchedule startingAt(long nanos) {
+    return withOps(ops.stream().filter(op -> op.time() >= nanos).toList())
+        .withFaults(faults.stream().filter(fault -> fault.startNanos() >= nanos).toList())
+        .mapTimes(time -> time - nanos);
   }
 
   /** If the fault outlasts the given time, clears its end so that it heals when the run ends. */

@@ -37,6 +37,9 @@ public final class Shrinker {
   private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
   private static final int NODES_MIN = 1;
 
+  /** Room for some writes, a fault, an election and a read. */
+  private static final long WINDOW_MIN_NANOS = 4_000_000_000L;
+
   /** In real runs, the most candidates for one small reduction, such as merging two clients. */
   private static final int REAL_CANDIDATES_MAX = 3;
 
@@ -91,7 +94,9 @@ public final class Shrinker {
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    if (!trials.areRunsCheap()) {
+    if (trials.areRunsCheap()) {
+      reduceToWindow();
+    } else {
       reduceFaultGroups();
     }
     int seedsMax = trials.areRunsCheap() ? SEEDS_MAX : 1;
@@ -120,6 +125,26 @@ public final class Shrinker {
       madeProgress = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
     }
     hasMinimalFaultGroups = !trials.isTimeUp();
+  }
+
+  /**
+   * Looks for a few seconds of the schedule that fail by themselves. A simulated run costs as much
+   * as it is long, so this makes all later candidates cheap.
+   */
+  private void reduceToWindow() {
+    long end = current.endNanos();
+    // Without the earlier faults, another node leads.
+    RunSchedule aimed = reportsLeader ? current.retargetLeader() : current;
+    for (long length = WINDOW_MIN_NANOS; 2 * length <= end; length *= 2) {
+      List<RunSchedule> windows = new ArrayList<>();
+      // The windows overlap, so that no short sequence of events is cut in all of them.
+      for (long from = 0; from + length / 2 < end; from += length / 2) {
+        windows.add(aimed.truncatedAt(from + length).startingAt(from));
+      }
+      if (trySchedules("time", windows).isPresent()) {
+        return;
+      }
+    }
   }
 
   /** The number of runs so far. */

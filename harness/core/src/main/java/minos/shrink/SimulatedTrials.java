@@ -1,8 +1,10 @@
 package minos.shrink;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import minos.run.series.Footprint;
 import minos.run.series.TestRunner;
@@ -16,6 +18,9 @@ public final class SimulatedTrials implements Trials {
 
   private final TestRunner runner;
   private long runCount;
+
+  /** The shrinker offers the same candidates again after each reduction, and with more seeds. */
+  private final Set<RunSchedule> passed = new HashSet<>();
 
   /**
    * Creates the trials.
@@ -42,13 +47,15 @@ public final class SimulatedTrials implements Trials {
     }
     List<Failure> failed = new ArrayList<>();
     runner.<Failure, Boolean, RuntimeException>runInOrder(
-        tries.iterator(),
+        tries.stream().filter(it -> !passed.contains(it.executed())).iterator(),
         Footprint.SIMULATED,
         tried -> () -> fails.test(tried.executed()),
         (tried, hasFailed, nanos) -> {
           runCount++;
           if (hasFailed) {
             failed.add(tried);
+          } else {
+            passed.add(tried.executed());
           }
           return failed.isEmpty();
         });

@@ -53,8 +53,25 @@ class ShrinkerTest {
   void says_what_each_step_left_out() {
     shrink(it -> writes(it, 17));
 
-    assertEquals("time: 60 to 30", steps.getFirst());
+    assertEquals("time: 60 to 9", steps.getFirst());
     assertTrue(steps.contains("operations: 2 to 1"), steps::toString);
+  }
+
+  @Test
+  void begins_with_a_few_seconds_that_fail_by_themselves() {
+    List<RunSchedule> failed = new ArrayList<>();
+
+    shrink(it -> writes(it, 21) && cuts(it) && failed.add(it));
+
+    RunSchedule first = failed.getFirst();
+    assertEquals(4 * SECOND, first.endNanos());
+    assertEquals(
+        List.of(SECOND), first.faults().stream().map(FaultScript.Entry::startNanos).toList());
+  }
+
+  @Test
+  void keeps_events_that_are_far_apart() {
+    assertEquals(2, shrink(it -> writes(it, 1) && writes(it, 59)).operationCount());
   }
 
   @Test
