@@ -125,9 +125,10 @@ public final class InitCommand implements Callable<Integer> {
     console.say("Wrote " + file + ".");
     for (String variable : Masker.unsetVariablesIn(text)) {
       long line = text.substring(0, text.indexOf("{env." + variable + "}") + 1).lines().count();
+      boolean isLogin = text.contains("Basic {env." + variable + "}");
       console.say(
-          "  Line %d has {env.%s} in place of a secret; set %2$s before you run Minos again."
-              .formatted(line, variable));
+          "  Line %d has {env.%s} in place of %s; set %2$s before you run Minos again."
+              .formatted(line, variable, isLogin ? "USER:PASSWORD in base64" : "a secret"));
     }
     text.lines()
         .filter(line -> line.contains(DescriptionText.OPEN_QUESTION_PREFIX))

@@ -19,6 +19,7 @@ import java.util.Optional;
 import minos.cluster.AnswerBuffer;
 import minos.store.http.HttpClientPool.Request;
 import minos.store.http.HttpClientPool.Response;
+import minos.text.Base64Text;
 import minos.time.RealTime;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -158,6 +159,9 @@ final class HttpServerConnection implements AutoCloseable {
     encoded.setHeader(
         HttpHeaders.HOST, uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
     encoded.setHeader(HttpHeaders.USER_AGENT, "minos");
+    if (uri.getUserInfo() != null) {
+      encoded.setHeader(HttpHeaders.AUTHORIZATION, "Basic " + Base64Text.encode(uri.getUserInfo()));
+    }
     request.headers().forEach(encoded::setHeader);
     if (request.body().isPresent() || !request.method().equals("GET")) {
       byte[] body = request.body().orElse("").getBytes(StandardCharsets.UTF_8);

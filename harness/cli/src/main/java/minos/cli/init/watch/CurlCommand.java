@@ -2,6 +2,7 @@ package minos.cli.init.watch;
 
 import static minos.cli.init.project.DescriptionText.quoted;
 
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +27,10 @@ record CurlCommand(
     String method, boolean isHttps, int port, String path, List<String> headers, String body)
     implements ExampleRequest {
   private static final Pattern URL =
-      Pattern.compile("(?:https?://)?" + LOCAL_HOST_REGEX + ":(?<port>\\d{1,5})(?<path>[/?].*)?");
+      Pattern.compile(
+          "(?:https?://)?(?:(?<login>[^/@\\s]+)@)?"
+              + LOCAL_HOST_REGEX
+              + ":(?<port>\\d{1,5})(?<path>[/?].*)?");
 
   /** Options that change only what curl prints, or how long it tries. */
   private static final Pattern IGNORED_FLAGS =
@@ -72,8 +76,7 @@ record CurlCommand(
         case "-H", "--header" -> headers.add(rest.nextValue());
         case "-A", "--user-agent" -> headers.add("User-Agent: " + rest.nextValue());
         case "-b", "--cookie" -> headers.add("Cookie: " + rest.nextValue());
-        case "-u", "--user" ->
-            headers.add("Authorization: Basic " + Base64Text.encode(rest.nextValue()));
+        case "-u", "--user" -> logIn(rest.nextValue());
         case "-d", "--data", "--data-binary", "--json" -> data.add(rest.nextBody(argument));
         case "--data-raw" -> data.add(rest.nextValue());
         case "--data-urlencode" ->
@@ -83,6 +86,10 @@ record CurlCommand(
         case "--url" -> url = rest.nextValue();
         default -> addOther(argument, rest);
       }
+    }
+
+    private void logIn(String userAndPassword) {
+      headers.add("Authorization: Basic " + Base64Text.encode(userAndPassword));
     }
 
     private void addOther(String argument, ToolArguments rest) {
@@ -101,6 +108,11 @@ record CurlCommand(
         throw new IllegalArgumentException(
             "expected a curl command for HTTP on this machine, such as 'curl"
                 + " localhost:8080/key/foo'");
+      }
+      String login = urlMatch.group("login");
+      if (login != null && headers.stream().noneMatch(it -> it.matches("(?i)authorization:.*"))) {
+        // Unlike a form, a URL does not write a space as a plus.
+        logIn(URLDecoder.decode(login.replace("+", "%2B"), StandardCharsets.UTF_8));
       }
       String givenPath = Objects.requireNonNullElse(urlMatch.group("path"), "");
       String path = givenPath.startsWith("/") ? givenPath : "/" + givenPath;

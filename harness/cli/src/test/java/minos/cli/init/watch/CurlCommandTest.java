@@ -23,6 +23,19 @@ class CurlCommandTest {
     assertEquals("/set?k=a&v=b", CurlCommand.of(ToolArguments.split("curl " + url)).path());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-u me:a+b@c localhost:1/a",
+        "http://me:a+b%40c@localhost:1/a",
+        "-u me:a+b@c you:other@localhost:1/a"
+      })
+  void logs_in_as_curl_does(String arguments) throws BadArguments {
+    assertEquals(
+        List.of("Authorization: Basic bWU6YStiQGM="),
+        CurlCommand.of(ToolArguments.split("curl " + arguments)).headers());
+  }
+
   @Test
   void finds_key_and_value_in_single_quotes() {
     assertEquals(
