@@ -106,6 +106,7 @@ class ProvingGroundTest {
           run.said().substring(run.said().indexOf("LINEARIZABLE")).lines().count() <= 24,
           run.said());
       assertTrue(run.json("verdict.json").path("tested").has("reached"), run.said());
+      assertTrue(run.said().contains("error paths: "), run.said());
       List<String> events = run.json("faults.json").findValuesAsString("after");
       assertTrue(events.contains("write"), events::toString);
     }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minos.cluster.StoreEvent;
 import minos.report.FaultPeriod;
 import minos.report.run.RunReport;
@@ -34,10 +35,7 @@ public final class CoverageText {
     List<String> lines = new ArrayList<>(List.of(successes(coverage)));
     List<String> events = new ArrayList<>();
     leaderChanges(coverage).ifPresent(events::add);
-    ErrorPathTable errorPaths = coverage.background().errorPaths();
-    if (!errorPaths.states().isEmpty()) {
-      events.add("error paths: " + errorPaths.summary());
-    }
+    errorPaths(coverage).ifPresent(events::add);
     faults(run.faultPeriods()).ifPresent(events::add);
     lines.add(String.join(" · ", events));
     if (coverage.readBack().changed() > 0) {
@@ -52,7 +50,19 @@ public final class CoverageText {
     return lines.stream().filter(line -> !line.isEmpty()).toList();
   }
 
-  static Optional<String> syncedWrites(Coverage coverage) {
+  /** The part of {@link #testedLines} that a short report shows. */
+  static List<String> briefLines(Coverage coverage) {
+    return Stream.concat(errorPaths(coverage).stream(), syncedWrites(coverage).stream()).toList();
+  }
+
+  private static Optional<String> errorPaths(Coverage coverage) {
+    ErrorPathTable table = coverage.background().errorPaths();
+    return table.states().isEmpty()
+        ? Optional.empty()
+        : Optional.of("error paths: " + table.summary());
+  }
+
+  private static Optional<String> syncedWrites(Coverage coverage) {
     return coverage
         .syncedWrites()
         .map(it ->

@@ -102,8 +102,7 @@ public final class TerminalReport {
       lines.addAll(replicationLines(run, columns));
     }
     if (run.outcome().validity() == Validity.VALID) {
-      CoverageText.syncedWrites(run.finished().coverage())
-          .ifPresent(it -> lines.addAll(labelled("tested", List.of(it), columns)));
+      lines.addAll(labelled("tested", CoverageText.briefLines(run.finished().coverage()), columns));
       lines.addAll(
           notTested(
               "not tested",
