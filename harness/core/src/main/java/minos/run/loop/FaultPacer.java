@@ -24,6 +24,7 @@ import minos.fault.schedule.OpeningCoverage;
 import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
 import minos.run.StoreMemory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays a schedule until clients can notice its faults, and repeats a round whose fault missed the
@@ -72,6 +73,8 @@ final class FaultPacer {
   private long stepWaitedNanos;
   private int repeatCount;
   private boolean isInOvertime;
+  private @Nullable FaultSchedule askedSchedule;
+  private boolean hasPendingInSchedule;
 
   private Optional<RoundStart> latestRound = Optional.empty();
 
@@ -226,6 +229,7 @@ final class FaultPacer {
    *
    * @param plannedNanos when the load should end
    */
+  @SuppressWarnings("ReferenceEquality") // comparing schedules would cost more than asking
   boolean hasPendingFaults(long plannedNanos) {
     if (!isInOvertime && plan.faults().isDense()) {
       // What other runs have tested counts from now on, not only from the schedule's next step.
@@ -234,7 +238,12 @@ final class FaultPacer {
     }
     // The dense schedule knows itself whether clients have noticed a fault.
     boolean isTimed = plan.faults().script().isEmpty() && !plan.faults().isDense();
-    return schedule.hasPendingFaults()
+    // In overtime this runs after each event, and a schedule may look at every error path.
+    if (schedule != askedSchedule) {
+      askedSchedule = schedule;
+      hasPendingInSchedule = schedule.hasPendingFaults();
+    }
+    return hasPendingInSchedule
         || mustRepeatRound()
         || (isTimed && hasLateFault(plannedNanos + delayNanos));
   }

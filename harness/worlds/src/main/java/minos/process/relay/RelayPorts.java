@@ -35,6 +35,9 @@ final class RelayPorts implements AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(RelayPorts.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+  /** A link that listens is polled seldom: the end of a connection to its server updates it. */
+  private static final int ROUNDS_PER_CHECK_OF_ALL = 10;
+
   private final Handler handler;
   private final List<Link> links = new CopyOnWriteArrayList<>();
   private final Map<Route, RelayPort> redirects = new HashMap<>();
@@ -116,8 +119,9 @@ final class RelayPorts implements AutoCloseable {
     mirrorsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
     BlockingWork.start(() -> {
-      while (mirrorsServers && !closed) {
-        links.forEach(Link::update);
+      for (long round = 0; mirrorsServers && !closed; round++) {
+        boolean checksAll = round % ROUNDS_PER_CHECK_OF_ALL == 0;
+        update(link -> checksAll || link.isRefusing);
         Polling.pause(POLL_INTERVAL);
       }
     });
