@@ -21,7 +21,7 @@ public final class GallerySystems implements VersionedSystems {
     Map<String, String> summaries = new LinkedHashMap<>();
     for (GalleryStore store : LazyGallery.GALLERY.stores()) {
       for (GalleryVersion version : store.versions()) {
-        summaries.put(store.systemName(version.name()), system(store, version).summary());
+        summaries.put(store.systemName(version.name()), store.summary(version));
       }
     }
     return summaries;

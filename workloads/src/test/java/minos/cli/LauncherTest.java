@@ -148,6 +148,7 @@ class LauncherTest extends LauncherFixture {
     "suite store-gate --system x, false",
     "suite smoke, true",
     "suite stores.yaml, false",
+    "suite nightly --list, false",
     "shrink simulated, true",
     "shrink real, false",
     "trace latest, false",

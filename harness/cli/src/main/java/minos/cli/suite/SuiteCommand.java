@@ -218,9 +218,10 @@ public final class SuiteCommand implements Callable<Integer> {
   private void listCases(SuitePlan plan, CaseParser parser) throws BadArguments {
     CasePrerequisiteCheck prerequisites = new CasePrerequisiteCheck(parser);
     List<String> skipReasons = new ArrayList<>();
+    boolean hasStore = storeOptions.isSet();
     for (SuiteCase testCase : plan.cases()) {
       Optional<String> skipReason =
-          storeOptions.isSet() ? prerequisites.whyUnavailable(testCase) : Optional.empty();
+          hasStore ? prerequisites.whyUnavailable(testCase) : Optional.empty();
       skipReason.ifPresentOrElse(skipReasons::add, () -> console.say(testCase.command()));
     }
     SkippedCases.group(skipReasons)
