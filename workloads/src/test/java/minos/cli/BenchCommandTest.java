@@ -18,7 +18,7 @@ class BenchCommandTest {
       delimiter = '|',
       textBlock =
           """
-          bench | missing benchmark; use one of check or harness or read or router or sim or shrink or raft
+          bench | run it in the folder of Minos
           bench sim --runs 0 | --runs 0: must be at least 1
           bench sim --in docker | --in docker: this benchmark runs in the simulation only
           bench sim --flaw XX99 | unknown flaw of raft-kv 'XX99'

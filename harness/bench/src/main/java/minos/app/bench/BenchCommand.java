@@ -1,25 +1,35 @@
 package minos.app.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import minos.cli.BadArguments;
 import minos.cli.Console;
+import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
+import minos.text.MinosCommandName;
+import minos.time.RealTime;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-/** {@code minos bench}: the parent of the benchmark subcommands. */
+/** {@code minos bench}: times every checker and command, and has the other benchmarks below it. */
 @Command(
     name = "bench",
     header = "Measure the speed of Minos on this machine.",
-    description = "",
-    synopsisSubcommandLabel = "WHAT",
+    description = {
+      "",
+      "Without WHAT, times every checker as bench check does, and then every command. Prints the"
+          + " worst rows first. Run it in the folder of Minos, whose examples need Python and"
+          + " curl.",
+      ""
+    },
+    synopsisSubcommandLabel = "[WHAT]",
     mixinStandardHelpOptions = true)
-public final class BenchCommand implements Runnable {
+public final class BenchCommand implements Callable<Integer> {
   private final Console console;
-
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   public BenchCommand(Console console) {
     this.console = console;
@@ -31,7 +41,6 @@ public final class BenchCommand implements Runnable {
    */
   @CommandLine.Spec
   void addBenchmarks(CommandSpec command) {
-    spec = command;
     InstalledExtensions extensions = InstalledExtensions.fromClassPath();
     Stream.of(
             new CheckBenchCommand(console),
@@ -45,9 +54,15 @@ public final class BenchCommand implements Runnable {
   }
 
   @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(),
-        "missing benchmark; use one of " + String.join(" or ", spec.subcommands().keySet()));
+  public Integer call() throws IOException, BadArguments {
+    BadArguments.unless(
+        Files.isDirectory(Path.of("docs/programs")),
+        "bench needs the examples in docs; run it in the folder of Minos, or name one benchmark, as"
+            + " in bench check");
+    int exitCode = new CheckBenchCommand(console).call();
+    boolean haveCommandsWorked =
+        new CommandBenchmark(MinosCommandName.get(), RealTime::systemNanos)
+            .print(new BenchOutput(console));
+    return exitCode == ExitCode.VALID && !haveCommandsWorked ? ExitCode.UNKNOWN : exitCode;
   }
 }
