@@ -47,8 +47,9 @@ final class LogClient extends OffsetTrackingClient {
         Map<String, Long> fromBeginning = startOffsets(endOffsets.keySet(), /* known= */ Map.of());
         readToEnd(new Poll(op, fromBeginning), done);
       }
-      // The only other operation is "assign", whose arguments are the logs.
-      default -> assign(op, startOffsets(arguments, nextOffsets), done);
+      case "assign" -> assign(op, startOffsets(arguments, nextOffsets), done);
+      // Ballast, and queries for the state of a replica.
+      default -> delegate.invoke(op, done);
     }
   }
 

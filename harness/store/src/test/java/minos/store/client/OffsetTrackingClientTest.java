@@ -97,6 +97,16 @@ class OffsetTrackingClientTest {
     assertEquals(Map.of(), perform(client, "poll-all", null));
   }
 
+  @Test
+  void sends_the_writes_and_reads_of_ballast_to_the_store() {
+    Client client = OffsetTrackingClient.wrapperForRun("kafka", time).apply(new Store());
+    answers.addAll(List.of("a", "b"));
+
+    assertEquals("a", perform(client, "write", "a"));
+    assertEquals("b", perform(client, "read", null));
+    assertEquals(List.of("write a", "read null"), requests);
+  }
+
   private Object perform(Client client, String f, @Nullable Object value) {
     List<Client.Completion> done = new ArrayList<>();
     client.invoke(new Op(0, 0, 0, Op.Type.INVOKE, f, null, value, Map.of()), done::add);
