@@ -78,10 +78,13 @@ class Storage:
 
     def append(self, entries):
         self.entries += entries
-        self.log_file.write(b"".join(map(encode, entries)))
-        if not bug("log_not_flushed"):
-            self.log_file.flush()
-        os.fsync(self.log_file.fileno())
+        try:
+            self.log_file.write(b"".join(map(encode, entries)))
+            if not bug("log_not_flushed"):
+                self.log_file.flush()
+            os.fsync(self.log_file.fileno())
+        except OSError:
+            os._exit(1)  # The next append could follow half a record.
 
     def truncate_after(self, index):
         if index >= self.last_index:
