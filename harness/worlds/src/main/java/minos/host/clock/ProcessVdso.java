@@ -94,7 +94,10 @@ final class ProcessVdso implements AutoCloseable {
       return 0;
     }
     long nanos = read(readingAddress, Long.BYTES).getLong();
-    write(readingAddress, 0);
+    // Clearing an empty place could erase a reading that has just arrived, and may be the only one.
+    if (nanos != 0) {
+      write(readingAddress, 0);
+    }
     return nanos;
   }
 
