@@ -131,11 +131,6 @@ public final class Masker {
         return variable.getKey();
       }
     }
-    for (Map.Entry<String, String> variable : UNSET_VARIABLES.entrySet()) {
-      if (variable.getValue().equals(secret.value())) {
-        return variable.getKey();
-      }
-    }
     String words = secret.name().replaceAll("^\\W+", "").replaceAll("\\W+", "_");
     String base = "STORE_" + words.toUpperCase(Locale.ROOT);
     for (int number = 1; ; number++) {
