@@ -263,7 +263,8 @@ final class LineageFinder {
         RunFacts.downNanos(crash),
         node,
         Station.WENT_DOWN,
-        "went down: " + crash.fault().type().label());
+        (RunFacts.restartsWhenHealed(crash) ? "had restarted: " : "went down: ")
+            + crash.fault().type().label());
   }
 
   private void addElection(Leaders.Change election) {

@@ -72,7 +72,7 @@ public record RunFacts(
   /** The first fault that ended a node's process within a period. */
   Optional<FaultRecord> crashOf(String node, long from, long to) {
     return faults.stream()
-        .filter(it -> it.proven() && it.nodes().contains(node) && endsProcess(it.fault()))
+        .filter(it -> it.proven() && it.nodes().contains(node) && endsProcess(it))
         .filter(it -> downNanos(it) >= from && downNanos(it) <= to)
         .findFirst();
   }
@@ -83,16 +83,24 @@ public record RunFacts(
             || record.fault().type() == BuiltInFaultType.STALL_AT_CALL);
   }
 
+  /** When the process had ended at the latest. */
   static long downNanos(FaultRecord crash) {
-    return Objects.requireNonNull(crash.injectedNanos());
+    return Objects.requireNonNull(
+        restartsWhenHealed(crash) ? crash.healedNanos() : crash.injectedNanos());
   }
 
-  private static boolean endsProcess(Fault fault) {
-    boolean keepsProcess =
-        fault.type() == BuiltInFaultType.STALL_AT_CALL
-            || fault.type() == BuiltInFaultType.ERROR_AT_CALL;
+  /** A server goes on after an error of its disk, until the healing kills and restarts it. */
+  static boolean restartsWhenHealed(FaultRecord record) {
+    return record.fault().type() == BuiltInFaultType.ERROR_AT_CALL;
+  }
+
+  private static boolean endsProcess(FaultRecord record) {
+    if (restartsWhenHealed(record)) {
+      return record.healedNanos() != null;
+    }
+    Fault fault = record.fault();
     return fault.type().damagesFile()
-        || (!keepsProcess
+        || (fault.type() != BuiltInFaultType.STALL_AT_CALL
             && Set.of(Fault.Family.KILL, Fault.Family.CRASH, Fault.Family.WIPE)
                 .contains(fault.family()));
   }
