@@ -114,7 +114,7 @@ public final class TimedSearch implements ShrinkSearch {
   }
 
   /**
-   * Tests that repeat the faults nearest to a run's failure, as shrinking begins; the smallest
+   * Tests that repeat the faults nearest to a run's failure, as shrinking begins; the likeliest
    * first.
    */
   public static List<Test> nearestRounds(

@@ -76,7 +76,10 @@ public final class ScriptText {
 
   private static String describeFault(FaultScript.Entry entry) {
     if (!(entry.fault() instanceof Fault.Resolved resolved)) {
-      return entry.fault().label();
+      Set<String> nodes = entry.fault().namedNodes();
+      return nodes.isEmpty() || entry.leader().isEmpty()
+          ? entry.fault().label()
+          : entry.fault().type().label() + " at " + describeNodes(nodes, entry.leader());
     }
     String type = resolved.type().label();
     FaultValue value = resolved.value();

@@ -46,7 +46,7 @@ public record FailedRun<R>(
   }
 
   /**
-   * Rounds of the faults nearest to the failure, which repeat under a generated load; the smallest
+   * Rounds of the faults nearest to the failure, which repeat under a generated load; the likeliest
    * first.
    */
   public List<RunSchedule> nearestRounds(Duration load) {

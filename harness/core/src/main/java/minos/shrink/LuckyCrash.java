@@ -27,7 +27,8 @@ final class LuckyCrash {
   /** A round of that one crash; empty if none of the last faults before the failure met a call. */
   static Optional<Reduction> atItsCall(FailedRun<?> run, Duration load) {
     // Replicas hide what one crash does to the files, unless the server cannot start.
-    if (run.schedule().nodeCount() > 1 && !run.contradiction().isEmpty()) {
+    boolean hasWrongBallast = run.otherFindingNanos().size() > 1;
+    if (run.schedule().nodeCount() > 1 && (!run.contradiction().isEmpty() || hasWrongBallast)) {
       return Optional.empty();
     }
     long failedAtNanos = run.failedAtNanos();

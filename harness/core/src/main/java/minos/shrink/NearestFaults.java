@@ -2,23 +2,26 @@ package minos.shrink;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.fault.DenseUse;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Builds smaller schedules from the faults closest in time to a run's failure. Healed faults are
- * included, since the damage from a restart may appear much later.
+ * Builds smaller schedules from the rounds of faults closest in time to a run's failure. Healed
+ * faults are included, since the damage from a restart may appear much later.
  */
 final class NearestFaults {
-  /**
-   * A trial that passes takes longest, and the two nearest faults are too few more often than not.
-   */
-  private static final List<Integer> FAULT_COUNTS = List.of(4, 8, 16, Integer.MAX_VALUE);
+  /** If no single round repeats the failure, the nearest rounds with so many faults follow. */
+  private static final List<Integer> FAULT_COUNTS = List.of(6, 16, Integer.MAX_VALUE);
 
   /** Time for clients to write before the first fault, and to notice the last fault. */
   private static final long MARGIN_NANOS = 500_000_000;
@@ -29,7 +32,7 @@ final class NearestFaults {
   private NearestFaults() {}
 
   /**
-   * Returns the schedules, smallest first. Each lists the nearest faults first, so shrinking
+   * Returns the schedules, the likeliest first. Each lists the nearest faults first, so shrinking
    * removes them last.
    */
   static List<Reduction> candidates(FailedRun<?> run, Duration loadDuration) {
@@ -42,18 +45,70 @@ final class NearestFaults {
                     fault -> distanceNanos(fault, run, failedAtNanos) + distancePenalty(fault)))
             .map(fault -> healedNoLaterThan(failedAtNanos + MARGIN_NANOS, fault))
             .toList();
+    List<RecordedRound> rounds = RecordedRound.split(nearestFirst, run.history());
+
+    Map<List<FaultScript.Entry>, String> descriptions = new LinkedHashMap<>();
+    if (!rounds.isEmpty()) {
+      descriptions.put(
+          faultsOf(roundsAtOrigin(run, rounds), nearestFirst),
+          "the faults at the start of the failure");
+      descriptions.putIfAbsent(
+          faultsOf(List.of(rounds.getLast()), nearestFirst), "the last faults before the failure");
+    }
+    for (int count : FAULT_COUNTS) {
+      List<FaultScript.Entry> nearest =
+          faultsOf(nearestRounds(rounds, nearestFirst, count), nearestFirst);
+      descriptions.putIfAbsent(
+          nearest,
+          nearest.size() == nearestFirst.size()
+              ? "all faults before the failure"
+              : "the %d faults nearest to the failure".formatted(nearest.size()));
+    }
+
     RunSchedule load = run.schedule().withGeneratedLoad(loadDuration);
     Stream<Reduction> asRecorded =
-        FAULT_COUNTS.stream()
-            .map(count -> Math.min(count, nearestFirst.size()))
-            .distinct()
-            .map(count ->
-                new Reduction(
-                    count == nearestFirst.size()
-                        ? "all faults before the contradiction"
-                        : "the %d faults nearest to the contradiction".formatted(count),
-                    load.withFaults(shortenGaps(nearestFirst.subList(0, count)))));
+        descriptions.entrySet().stream()
+            .map(it -> new Reduction(it.getValue(), load.withFaults(shortenGaps(it.getKey()))));
     return Stream.concat(LuckyCrash.atItsCall(run, loadDuration).stream(), asRecorded).toList();
+  }
+
+  /**
+   * The rounds that hit the first operation of the contradiction, or else the next one. A write is
+   * mostly lost right there, although the read that misses it may come many rounds later.
+   */
+  private static List<RecordedRound> roundsAtOrigin(FailedRun<?> run, List<RecordedRound> rounds) {
+    long end = run.evidenceTimesNanos().min().orElse(run.failedAtNanos());
+    long start =
+        run.contradiction().stream()
+            .filter(it -> it.completion().orElse(it.invocation()).time() == end)
+            .mapToLong(it -> it.invocation().time())
+            .min()
+            .orElse(end);
+    List<RecordedRound> notOver = rounds.stream().filter(it -> it.endNanos() >= start).toList();
+    if (notOver.isEmpty()) {
+      return List.of(rounds.getLast());
+    }
+    List<RecordedRound> hits = notOver.stream().filter(it -> it.startNanos() <= end).toList();
+    return hits.isEmpty() ? List.of(notOver.getFirst()) : hits;
+  }
+
+  /** The rounds of the nearest faults, until they have so many faults together. */
+  private static Set<RecordedRound> nearestRounds(
+      List<RecordedRound> rounds, List<FaultScript.Entry> nearestFirst, int faultCount) {
+    Set<RecordedRound> nearest = new HashSet<>();
+    for (FaultScript.Entry fault : nearestFirst) {
+      if (nearest.stream().mapToInt(it -> it.faults().size()).sum() < faultCount) {
+        rounds.stream().filter(it -> it.faults().contains(fault)).forEach(nearest::add);
+      }
+    }
+    return nearest;
+  }
+
+  private static List<FaultScript.Entry> faultsOf(
+      Collection<RecordedRound> rounds, List<FaultScript.Entry> nearestFirst) {
+    return nearestFirst.stream()
+        .filter(fault -> rounds.stream().anyMatch(it -> it.faults().contains(fault)))
+        .toList();
   }
 
   /** Heals the faults that are still active soon after the given time. */

@@ -48,6 +48,15 @@ class LuckyCrashTest {
     assertEquals(Optional.empty(), aim(ops.size()));
   }
 
+  @Test
+  void explains_the_exit_of_a_replica_but_not_its_wrong_ballast() {
+    crash("kill", "unlink log");
+
+    assertEquals(
+        List.of(true, false),
+        List.of(aim(3, List.of(1L)).isPresent(), aim(3, List.of(0L, 1L)).isPresent()));
+  }
+
   private void crash(String f, String call) {
     add(f, Map.of("evidence", List.of("n1: GONE"), Fault.LAST_CALLS, Map.of("n1", call)));
   }
@@ -61,11 +70,15 @@ class LuckyCrashTest {
   }
 
   private Optional<Object> aim(long failedAt) {
+    return aim(1, List.of(failedAt));
+  }
+
+  private Optional<Object> aim(int nodes, List<Long> findingNanos) {
     RunSchedule schedule =
         new RunSchedule(
-            List.of(), List.of(), List.of(), 1, 1, 1, 0, Optional.empty(), Optional.empty());
+            List.of(), List.of(), List.of(), nodes, 1, 1, 0, Optional.empty(), Optional.empty());
     var run =
-        new FailedRun<>(schedule, new History(ops), List.of(), List.of(failedAt), List.of(), "");
+        new FailedRun<>(schedule, new History(ops), List.of(), findingNanos, List.of(), "");
     return LuckyCrash.atItsCall(run, Duration.ZERO)
         .map(it ->
             ((Fault.Resolved) it.schedule().faults().getFirst().fault()).value().storedForm());

@@ -182,25 +182,6 @@ class RealTrialsTest {
   }
 
   @Test
-  void begins_with_the_faults_at_the_answers_of_wrong_ballast() {
-    RunSchedule dense =
-        WHOLE.withFaults(List.of(kill("n1", 4), kill("n2", 12), kill("n3", 20), kill("n2", 26)));
-    FailedRun<String> run =
-        new FailedRun<>(
-            dense,
-            failed(dense, "").history(),
-            List.of(),
-            List.of(4 * SECOND, 24 * SECOND),
-            List.of(),
-            "");
-
-    RunSchedule first = NearestFaults.candidates(run, Duration.ZERO).getFirst().schedule();
-
-    RunSchedule nearest = first.withFaults(first.faults().subList(0, 2));
-    assertTrue(kills(nearest, "n1") && kills(nearest, "n3"), first::toString);
-  }
-
-  @Test
   void sends_no_recorded_operations_to_nodes_of_which_another_may_lead() {
     RunSchedule calm = WHOLE.withFaults(List.of());
     History led =

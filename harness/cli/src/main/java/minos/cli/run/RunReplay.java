@@ -42,10 +42,11 @@ import minos.time.RealTime;
  */
 record RunReplay(
     Console console, InstalledExtensions extensions, Optional<RunFolder> recorded, Path results) {
-  /** One for each way to repeat a run. */
+  /** The likeliest two rounds of faults, the seed, and all recorded faults. */
   private static final int TRIES_MIN = 4;
 
   private static final int TRIES_MAX = 12;
+  private static final int ROUNDS_TRIED = 3;
 
   /** Further tries begin only within this time, so a slow store gets no more than the minimum. */
   private static final Duration TRYING_TIME = Duration.ofMinutes(1);
@@ -153,7 +154,7 @@ record RunReplay(
 
   /**
    * Real programs fail only sometimes, and each way to repeat a run misses other failures. So they
-   * take turns: rounds of the faults around the failure, all recorded faults, and the seed.
+   * take turns: rounds of the faults around the failure, the seed, and all recorded faults.
    */
   private List<Test> waysToFail(RunRequest withRecordedFaults) throws FileAccessException {
     Test test = withRecordedFaults.test();
@@ -169,9 +170,10 @@ record RunReplay(
             RecordedRun.read(folder),
             withRecordedFaults.runnableTest().workload(),
             withRecordedFaults.system());
-    return rounds.isEmpty()
-        ? List.of(test, original)
-        : List.of(rounds.getFirst(), test, rounds.get(Math.min(1, rounds.size() - 1)), original);
+    List<Test> ways = new ArrayList<>(rounds.stream().limit(ROUNDS_TRIED).toList());
+    ways.add(Math.min(2, ways.size()), original);
+    ways.add(Math.min(3, ways.size()), test);
+    return ways;
   }
 
   private boolean warnIfOtherVersion(String recorded) {

@@ -128,7 +128,12 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     public Optional<Entry> renameNodes(Function<String, Optional<String>> nameMapper) {
       Entry copy = withLeader(leader.flatMap(nameMapper));
       if (!(fault instanceof Fault.Resolved(Fault original, FaultValue oldValue))) {
-        return Optional.of(copy);
+        boolean hasNoNodeLeft =
+            !fault.namedNodes().isEmpty()
+                && fault.namedNodes().stream().map(nameMapper).allMatch(Optional::isEmpty);
+        return hasNoNodeLeft
+            ? Optional.empty()
+            : Optional.of(copy.withFault(renameNodesInLabel(fault, nameMapper)));
       }
       FaultValue value = oldValue.renameNodes(nameMapper);
       Fault relabeled = renameNodesInLabel(original, nameMapper);

@@ -53,6 +53,17 @@ class ScenarioTest {
   }
 
   @Test
+  void damages_a_file_of_the_node_that_has_that_role_now() {
+    FaultScript.Entry damage =
+        KILL.withFault(Fault.onNodes(BuiltInFaultType.DISK_FLIP_LOG, List.of("n2")));
+    FaultScript script = new FaultScript("test", List.of(damage));
+
+    assertEquals(List.of("disk-flip-log-n1"), actions(script, "n2", 1));
+    assertEquals(
+        List.of("first: disk-flip-log at the follower n2, for 1.00 s"), ScriptText.describe(script));
+  }
+
+  @Test
   void begins_again_if_it_repeats_and_heals_the_faults_of_that_round() {
     FaultScript.Entry other = entry("kill-n1", List.of("n1"), 1, 4, "n1");
 
