@@ -19,7 +19,7 @@ import minos.run.series.TestRunner;
 
 /**
  * Tries schedules against the user's real programs, where failures depend on timing. A smaller
- * schedule must therefore fail twice. A schedule either replays fixed operations, or has a
+ * schedule must therefore fail again. A schedule either replays fixed operations, or has a
  * <em>generated load</em>: the workload draws new operations, for a duration that depends on the
  * measured mean time to failure (MTTF).
  */
@@ -56,7 +56,7 @@ public final class RealTrials<R> implements Trials {
   /** The smallest run's mean time to failure under load. */
   private long meanNanosToFailure;
 
-  /** The smallest schedule with a generated load that has failed twice. */
+  /** The smallest schedule with a generated load that was accepted. */
   private Optional<Load> smallestLoad = Optional.empty();
 
   private record Load(RunSchedule rounds, long meanNanosToFailure) {}
@@ -249,16 +249,21 @@ public final class RealTrials<R> implements Trials {
 
   /**
    * Accepts a run as the smallest if it fails again. Otherwise one lucky failure would leave all
-   * further time to the reductions of a schedule that hardly ever fails.
+   * further time to the reductions of a schedule that hardly ever fails. A generated load lasts
+   * long enough for nearly every run to fail, so one that passes has made the failure rarer.
    */
   private boolean acceptIfReproducible(FailedRun<R> failure) {
+    int failuresNeeded =
+        failure.schedule().generatedLoadDuration().isPresent() ? RepeatSearch.REPEATS : 1;
     CandidateBatches<R>.Batch batch =
         repeat(
             failure.schedule(),
             RepeatSearch.REPEATS,
-            CandidateBatches.Batch::hasFailure,
+            it ->
+                it.failed.size() >= failuresNeeded
+                    || it.passedRuns > RepeatSearch.REPEATS - failuresNeeded,
             reservedNanos());
-    if (batch.failed.isEmpty()) {
+    if (batch.failed.size() < failuresNeeded) {
       return false;
     }
     long nanos = failure.failedAtNanos() + nanosUnderLoad(batch, failure.schedule());

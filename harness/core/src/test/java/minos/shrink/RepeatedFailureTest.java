@@ -94,6 +94,19 @@ class RepeatedFailureTest {
   }
 
   @Test
+  void keeps_a_fault_without_which_the_failure_is_rarer() {
+    AtomicInteger runs = new AtomicInteger();
+    Predicate<RunSchedule> fails =
+        it -> kills(it, "n2") && (kills(it, "n1") || runs.getAndIncrement() % 3 < 2);
+
+    RealTrials.Result<String> result =
+        madeUp.shrinkWith(LONG, fiveKills(), false, schedule -> new Immediate(schedule, fails));
+
+    assertEquals(2, result.repeated().schedule().faults().size());
+    assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
   void goes_on_to_more_faults_if_the_nearest_have_failed_only_once() {
     AtomicBoolean hadLuck = new AtomicBoolean();
     Predicate<RunSchedule> needsFirstKill = it -> kills(it, "n3") || !hadLuck.getAndSet(true);
