@@ -30,6 +30,7 @@ import minos.run.Workload;
 import minos.run.WorkloadSettings;
 import minos.run.series.Footprint;
 import minos.shrink.FailedRun;
+import minos.shrink.MeasuredLoad;
 import minos.shrink.RealTrials;
 import minos.shrink.RecordedSchedules;
 import minos.shrink.RunSchedule;
@@ -209,8 +210,10 @@ public final class TimedSearch implements ShrinkSearch {
     if (floor.isPresent()) {
       return smallest(floor.get(), /* uncountedRuns= */ 0, /* rounds= */ 0);
     }
+    boolean countsRounds = result.load().filter(MeasuredLoad::failsMostlyEarly).isEmpty();
     // As in a replay, a run that another finding has ended has neither failed nor passed.
-    return smallest(result, context.otherFindingCount().get(), context.rounds().get());
+    return smallest(
+        result, context.otherFindingCount().get(), countsRounds ? context.rounds().get() : 0);
   }
 
   private Smallest smallest(

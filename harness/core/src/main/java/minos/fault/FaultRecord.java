@@ -34,6 +34,8 @@ public record FaultRecord(
     List<String> errors,
     StoreAvailability availability,
     FaultExposure exposure) {
+  /** In the evidence of a damage with which the server did not start. */
+  public static final String NOT_RUNNING = "the node is not running";
 
   /**
    * Proof that a fault took effect, or that it was healed.
@@ -186,6 +188,12 @@ public record FaultRecord(
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNoNode() {
     return injectedNanos() != null && FaultValue.Nodes.EMPTY.equals(value);
+  }
+
+  /** Whether a server refused to start with the file that this fault had damaged. */
+  public boolean isRefusedDamage() {
+    return fault.type().damagesFile()
+        && injection.evidence().stream().anyMatch(line -> line.contains(NOT_RUNNING));
   }
 
   /** The nodes that the fault hit, even if injection partly failed; empty if none or unknown. */

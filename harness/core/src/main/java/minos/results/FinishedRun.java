@@ -10,6 +10,7 @@ import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.run.Coverage;
 import minos.run.RunOptions;
+import minos.run.Test;
 
 /**
  * The result of a run.
@@ -25,14 +26,24 @@ public record FinishedRun(
     List<FaultRecord> faults,
     Coverage coverage,
     long checkNanos) {
+  private static final int OPERATIONS_PER_ROUND = 100;
 
   public Verdict verdict() {
     return outcome.verdict();
   }
 
-  /** How often the faults of its script have begun; 1 without a script. */
+  /**
+   * How often the faults of its script have begun. A load without faults has a round every so many
+   * operations, and any other run is one round.
+   */
   public int rounds() {
-    return info.test().faults().script().map(it -> it.roundsBegun(faults.size())).orElse(1);
+    Test test = info.test();
+    if (test.faults().script().isPresent()) {
+      return test.faults().script().get().roundsBegun(faults.size());
+    }
+    return test.drawsFaults() || test.clients().ops().isPresent()
+        ? 1
+        : Math.max(1, Math.ceilDiv(history.operations().size(), OPERATIONS_PER_ROUND));
   }
 
   /** The last round may be cut short. */
@@ -49,16 +60,17 @@ public record FinishedRun(
 
   /**
    * The rounds that count for a fix. One in which a fault hit nothing does not, nor one without the
-   * election that the failure needed.
+   * election that the failure needed, unless a server rightly refused to take part in it.
    */
   public int countedRounds() {
     Optional<FaultScript> script = info.test().faults().script();
     if (!isConclusive() || script.isEmpty()) {
-      return isConclusive() ? 1 : 0;
+      return isConclusive() ? wholeRounds() : 0;
     }
     int rounds = script.get().roundsWithoutMiss(faults, wholeRounds());
+    int refusals = (int) faults.stream().filter(FaultRecord::isRefusedDamage).count();
     return script.get().awaitsElection()
-        ? Math.min(rounds, coverage.leaderChanges().orElse(rounds))
+        ? Math.min(rounds, coverage.leaderChanges().orElse(rounds) + refusals)
         : rounds;
   }
 }

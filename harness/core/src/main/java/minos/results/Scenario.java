@@ -55,7 +55,8 @@ public record Scenario(
   /**
    * What shrinking has seen of the bug, as far as it could tell.
    *
-   * @param rounds how many rounds of faults the runs had, up to their failure
+   * @param rounds how many rounds of faults the runs had, up to their failure; 0 if only whole runs
+   *     count
    * @param causes the fingerprints under which quarantines know the bug
    * @param beside those of the accepted findings that runs had together with the bug
    */

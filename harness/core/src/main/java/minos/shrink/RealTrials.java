@@ -3,7 +3,6 @@ package minos.shrink;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -33,14 +32,7 @@ public final class RealTrials<R> implements Trials {
   /** The final scenario's load lasts 5 * MTTF, for a 99% chance. */
   private static final double RESULT_MTTF_FACTOR = 5;
 
-  /** If that was too short, the MTTF is better known, and 3 * MTTF give a 95% chance. */
-  private static final int WEAK_RESULT_MTTF_FACTOR = 3;
-
-  private static final int FAILURES_TO_SHORTEN = 4;
-
-  private static final Duration LOAD_MIN = Duration.ofSeconds(8);
   private static final Duration LOAD_MAX = Duration.ofSeconds(30);
-  private static final Duration RESULT_LOAD_MAX = Duration.ofSeconds(90);
 
   private final FailedRun<R> recorded;
   private final boolean keepsOperations;
@@ -82,16 +74,21 @@ public final class RealTrials<R> implements Trials {
    *
    * @param repeated a failed run of the scenario: the smallest, or one with a generated load
    * @param failures the repeats that have failed
-   * @param sufficientLoad a time of generated load in which nearly every run would fail
+   * @param load empty if the scenario repeats recorded operations, or is the original test
    */
   public record Result<R>(
       FailedRun<R> smallest,
       FailedRun<R> repeated,
       int repeats,
       List<FailedRun<R>> failures,
-      Optional<Duration> sufficientLoad) {
+      Optional<MeasuredLoad> load) {
     public int failedRepeats() {
       return failures.size();
+    }
+
+    /** A time of generated load in which nearly every run would fail. */
+    public Optional<Duration> sufficientLoad() {
+      return load.map(MeasuredLoad::sufficient);
     }
 
     /** A slower build must get this far, or it would pass with the bug still in it. */
@@ -141,8 +138,9 @@ public final class RealTrials<R> implements Trials {
     if (generatesOperations(failure.schedule())) {
       // After each pass, the failure is rarer than it seemed.
       Duration load =
-          wholeSeconds(
-              (long) (LOAD_MIN.toNanos() * Math.pow(TRIAL_MTTF_FACTOR, earlierPasses)), LOAD_MAX);
+          MeasuredLoad.wholeSeconds(
+              (long) (MeasuredLoad.MIN.toNanos() * Math.pow(TRIAL_MTTF_FACTOR, earlierPasses)),
+              LOAD_MAX);
       return NearestFaults.candidates(failure, load).stream()
           .map(it -> withLoad(it, load))
           .toList();
@@ -301,7 +299,8 @@ public final class RealTrials<R> implements Trials {
 
   private Duration loadDuration(double mttfFactor, Duration max) {
     return Duration.ofNanos(
-        Math.clamp((long) (mttfFactor * meanNanosToFailure), LOAD_MIN.toNanos(), max.toNanos()));
+        Math.clamp(
+            (long) (mttfFactor * meanNanosToFailure), MeasuredLoad.MIN.toNanos(), max.toNanos()));
   }
 
   /**
@@ -360,15 +359,15 @@ public final class RealTrials<R> implements Trials {
                 quickest,
                 search.originalRuns(),
                 failures,
-                /* sufficientLoad= */ Optional.empty()));
+                /* load= */ Optional.empty()));
   }
 
   private Result<R> measureUnderLoad(RunSchedule rounds) {
     // A failing run stops early, so a longer load only slows down passing runs.
     Duration load =
-        loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
+        loadDuration(RESULT_MTTF_FACTOR, MeasuredLoad.MAX)
             .plusNanos(rounds.endNanos())
-            .plus(LOAD_MIN)
+            .plus(MeasuredLoad.MIN)
             .truncatedTo(ChronoUnit.SECONDS);
     RunSchedule schedule = rounds.withGeneratedLoad(load);
     CandidateBatches<R>.Batch batch =
@@ -377,39 +376,19 @@ public final class RealTrials<R> implements Trials {
         batch.failedRuns().stream()
             .min(Comparator.comparingLong(FailedRun::failedAtNanos))
             .orElse(smallest);
+    MeasuredLoad measured =
+        new MeasuredLoad(
+            load,
+            schedule.endNanos(),
+            batch.failedRuns().stream().map(FailedRun::failedAtNanos).toList(),
+            batch.passedRuns);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
     return new Result<>(
         smallest.schedule().generatedLoadDuration().isPresent() ? quickest : smallest,
         quickest,
         batch.startedRuns,
         batch.failedRuns(),
-        quickest
-            .schedule()
-            .generatedLoadDuration()
-            .map(any -> sufficientLoad(batch, schedule, load)));
-  }
-
-  /**
-   * A run that confirms a fix takes its whole time, so a scenario that always failed gets twice
-   * what its slowest failure took. One that has also passed gets more time than it had.
-   */
-  private Duration sufficientLoad(
-      CandidateBatches<R>.Batch batch, RunSchedule schedule, Duration measured) {
-    if (batch.passedRuns > 0 && !batch.failed.isEmpty()) {
-      long needed = WEAK_RESULT_MTTF_FACTOR * nanosUnderLoad(batch, schedule) / batch.failed.size();
-      return Collections.max(List.of(measured, wholeSeconds(needed, RESULT_LOAD_MAX)));
-    }
-    // Otherwise the shorter runs would fail less often than was measured.
-    if (batch.failed.size() < FAILURES_TO_SHORTEN) {
-      return measured;
-    }
-    long slowest = batch.failed.stream().mapToLong(it -> it.run().failedAtNanos()).max().orElse(0);
-    return wholeSeconds(2 * slowest + schedule.endNanos(), measured);
-  }
-
-  private static Duration wholeSeconds(long nanos, Duration max) {
-    return Duration.ofNanos(Math.clamp(nanos, LOAD_MIN.toNanos(), max.toNanos()))
-        .truncatedTo(ChronoUnit.SECONDS);
+        quickest.schedule().generatedLoadDuration().map(any -> measured));
   }
 
   /** The time to reserve for {@link #measureResult}; from a tenth to half of the whole time. */

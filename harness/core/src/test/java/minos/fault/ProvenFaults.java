@@ -7,11 +7,20 @@ public final class ProvenFaults {
   private ProvenFaults() {}
 
   public static FaultRecord active(String label, FaultValue value) {
+    return active(label, value, "seen");
+  }
+
+  /** A flipped bit in the log of n2, after which that node is in this state. */
+  public static FaultRecord damage(String state) {
+    return active("disk-flip-log-n2", new FaultValue.Nodes(List.of("n2")), "n2: flipped; " + state);
+  }
+
+  private static FaultRecord active(String label, FaultValue value, String evidence) {
     return new FaultRecord(
         Fault.byLabel(label).orElseThrow(),
         value,
         0,
-        new FaultRecord.Proof(0L, List.of("seen")),
+        new FaultRecord.Proof(0L, List.of(evidence)),
         FaultRecord.Proof.NONE,
         List.of(),
         FaultRecord.StoreAvailability.NONE,

@@ -2,12 +2,15 @@ package minos.results;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import minos.cluster.World;
 import minos.run.RunDescription;
 import minos.run.RunOptions;
+import minos.shrink.MeasuredLoad;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FalseFixTest {
   private static final int TRIES = 20_000;
   private static final int ROUNDS_PER_RUN = 8;
+  private static final Duration ROUND = Duration.ofMillis(2500);
   private static final minos.run.Test ANY_TEST =
       minos.run.Test.of(
           RunDescription.EMPTY.with(RunOptions.WORLD, World.SIM).with(RunOptions.SEED, 1L));
@@ -32,7 +36,19 @@ class FalseFixTest {
   private record Bug(double firstRound, double laterRounds) {}
 
   @ParameterizedTest(name = "{0} measured runs, later rounds fail {1} times as often as the first")
-  @CsvSource({"2, 1", "4, 1", "10, 1", "2, 0", "4, 0", "10, 0", "4, 4", "10, 4"})
+  @CsvSource({
+    "2, 1",
+    "4, 1",
+    "10, 1",
+    "2, 0",
+    "4, 0",
+    "10, 0",
+    "4, 0.03",
+    "10, 0.03",
+    "10, 0.1",
+    "4, 4",
+    "10, 4"
+  })
   void is_called_fixed_in_at_most_one_of_a_hundred_tries(int measuredRuns, double laterFactor) {
     for (double chance : List.of(0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.7)) {
       Bug bug = new Bug(chance, Math.min(1, laterFactor * chance));
@@ -45,40 +61,45 @@ class FalseFixTest {
     }
   }
 
-  private Scenario measure(Bug bug, int runs) {
-    int failed = 0;
+  /** The scenario, and the rounds of each of its replays. */
+  private record Shrunk(Scenario scenario, int roundsPerRun) {}
+
+  private Shrunk measure(Bug bug, int runs) {
+    List<Long> failureNanos = new ArrayList<>();
     int rounds = 0;
     for (int run = 0; run < runs; run++) {
-      Optional<Integer> failedRound = run(bug);
-      failed += failedRound.isPresent() ? 1 : 0;
+      Optional<Integer> failedRound = run(bug, ROUNDS_PER_RUN);
+      failedRound.ifPresent(round -> failureNanos.add(ROUND.multipliedBy(round).toNanos()));
       rounds += failedRound.orElse(ROUNDS_PER_RUN);
     }
-    return new Scenario(
-        List.of(),
-        ANY_TEST,
-        failed,
-        runs,
-        Optional.empty(),
-        new Scenario.Measured(rounds, List.of(), List.of()));
+    int failed = failureNanos.size();
+    var load =
+        new MeasuredLoad(
+            ROUND.multipliedBy(ROUNDS_PER_RUN), ROUND.toNanos(), failureNanos, runs - failed);
+    var measured =
+        new Scenario.Measured(load.failsMostlyEarly() ? 0 : rounds, List.of(), List.of());
+    return new Shrunk(
+        new Scenario(List.of(), ANY_TEST, failed, runs, Optional.empty(), measured),
+        (int) load.sufficient().dividedBy(ROUND));
   }
 
-  private boolean isCalledFixed(Scenario scenario, Bug bug) {
+  private boolean isCalledFixed(Shrunk shrunk, Bug bug) {
     PassedReplays passed = PassedReplays.NONE;
-    while (scenario.failedRuns() > 0 && passed.runs() < Scenario.PASSES_MAX) {
-      if (run(bug).isPresent()) {
+    while (shrunk.scenario().failedRuns() > 0 && passed.runs() < Scenario.PASSES_MAX) {
+      if (run(bug, shrunk.roundsPerRun()).isPresent()) {
         return false;
       }
-      passed =
-          passed.plus(PassedReplays.ofRun(ROUNDS_PER_RUN - 1)); // the last one may be cut short
-      if (scenario.chanceOfPassing(passed) <= Scenario.FALSE_CONFIRMATION_RISK) {
+      // The last round may be cut short.
+      passed = passed.plus(PassedReplays.ofRun(shrunk.roundsPerRun() - 1));
+      if (shrunk.scenario().chanceOfPassing(passed) <= Scenario.FALSE_CONFIRMATION_RISK) {
         return true;
       }
     }
     return false;
   }
 
-  private Optional<Integer> run(Bug bug) {
-    for (int round = 1; round <= ROUNDS_PER_RUN; round++) {
+  private Optional<Integer> run(Bug bug, int rounds) {
+    for (int round = 1; round <= rounds; round++) {
       if (random.nextDouble() < (round == 1 ? bug.firstRound() : bug.laterRounds())) {
         return Optional.of(round);
       }

@@ -77,8 +77,7 @@ class LuckyCrashTest {
     RunSchedule schedule =
         new RunSchedule(
             List.of(), List.of(), List.of(), nodes, 1, 1, 0, Optional.empty(), Optional.empty());
-    var run =
-        new FailedRun<>(schedule, new History(ops), List.of(), findingNanos, List.of(), "");
+    var run = new FailedRun<>(schedule, new History(ops), List.of(), findingNanos, List.of(), "");
     return LuckyCrash.atItsCall(run, Duration.ZERO)
         .map(it ->
             ((Fault.Resolved) it.schedule().faults().getFirst().fault()).value().storedForm());

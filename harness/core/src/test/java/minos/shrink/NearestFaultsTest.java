@@ -93,7 +93,12 @@ class NearestFaultsTest {
       List<FaultScript.Entry> faults, List<Operation> contradiction, List<Long> findingNanos) {
     FailedRun<String> run =
         new FailedRun<>(
-            MadeUpRuns.WHOLE.withFaults(faults), HISTORY, contradiction, findingNanos, List.of(), "");
+            MadeUpRuns.WHOLE.withFaults(faults),
+            HISTORY,
+            contradiction,
+            findingNanos,
+            List.of(),
+            "");
     return NearestFaults.candidates(run, Duration.ZERO).stream()
         .map(it ->
             it.schedule().faults().stream()

@@ -1,6 +1,7 @@
 package minos.shrink;
 
 import static minos.shrink.MadeUpRuns.LONG;
+import static minos.shrink.MadeUpRuns.SECOND;
 import static minos.shrink.MadeUpRuns.WHOLE;
 import static minos.shrink.MadeUpRuns.failed;
 import static minos.shrink.MadeUpRuns.fiveKills;
@@ -17,12 +18,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import minos.history.History;
 import minos.shrink.MadeUpRuns.Immediate;
 import minos.shrink.ScheduleExecution.Ending;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The failure that shrinking repeats and measures")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -77,8 +81,10 @@ class RepeatedFailureTest {
     assertEquals(Optional.of(Duration.ofSeconds(8)), result.sufficientLoad());
   }
 
-  @Test
-  void gives_more_load_to_a_scenario_that_has_also_passed() {
+  @ParameterizedTest
+  @CsvSource({"1, false", "12, true"})
+  void gives_more_load_to_a_scenario_that_has_also_passed_unless_it_fails_only_early(
+      int failsAfterSeconds, boolean getsMore) {
     AtomicInteger runs = new AtomicInteger();
     RealTrials.Result<String> result =
         madeUp.shrinkWith(
@@ -86,11 +92,26 @@ class RepeatedFailureTest {
             WHOLE.withFaults(List.of(kill("n1", 4))),
             false,
             schedule ->
-                new Immediate(schedule, it -> kills(it, "n1") && runs.getAndIncrement() % 3 < 2));
+                kills(schedule, "n1") && runs.getAndIncrement() % 3 < 2
+                    ? new FailingAt(schedule, runs.get() <= 2 ? 1 : failsAfterSeconds)
+                    : new Immediate(schedule, any -> false));
 
     assertTrue(result.failedRepeats() >= 4, result::toString);
     Duration measured = result.smallest().schedule().generatedLoadDuration().orElseThrow();
-    assertTrue(result.sufficientLoad().orElseThrow().compareTo(measured) > 0, result::toString);
+    assertEquals(getsMore, result.sufficientLoad().orElseThrow().compareTo(measured) > 0);
+  }
+
+  private record FailingAt(RunSchedule schedule, int seconds) implements ScheduleExecution<String> {
+    @Override
+    public Ending<String> execute() {
+      long nanos = seconds * SECOND;
+      return new Ending.Failed<>(
+          new FailedRun<>(
+              schedule, new History(List.of()), List.of(), List.of(nanos), List.of(), "run"));
+    }
+
+    @Override
+    public void cancel() {}
   }
 
   @Test

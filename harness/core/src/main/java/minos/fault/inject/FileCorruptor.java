@@ -18,6 +18,7 @@ import minos.cluster.Node;
 import minos.cluster.Saboteur;
 import minos.cluster.StoredFiles;
 import minos.cluster.capability.HasFiles;
+import minos.fault.FaultRecord;
 import minos.fault.FileCorruption;
 import minos.fault.NodeChange;
 import minos.fault.inject.SingleNodeFaultInjector.Injected;
@@ -118,7 +119,7 @@ final class FileCorruptor {
     String state =
         isRunning
             ? "the node is running"
-            : "the node is not running; last output: " + node.lastWords();
+            : FaultRecord.NOT_RUNNING + "; last output: " + node.lastWords();
     return new Injected(
         exactChange, List.of(node.name() + ": " + damaged.evidence() + "; " + state));
   }

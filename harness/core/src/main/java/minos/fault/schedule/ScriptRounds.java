@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.cluster.StoreEvent;
 import minos.fault.Fault;
+import minos.fault.FaultRecord;
 import minos.fault.FaultTrigger;
 
 /**
@@ -173,11 +174,13 @@ record ScriptRounds(
 
   /**
    * What a healing still waits for. Shrinking may have removed the fault that made an event
-   * possible, so it waits only for what can come.
+   * possible, and a fixed server may refuse its damaged file, so it waits only for what can come.
    */
   private Optional<StoreEvent.Kind> awaitedEffect(Action next, StoreView view) {
     Set<StoreEvent.Kind> until = next.entry().until();
-    if (!(next.action() instanceof FaultAction.Heal) || !view.hasMajority()) {
+    if (!(next.action() instanceof FaultAction.Heal)
+        || !view.hasMajority()
+        || view.activeFaults().stream().anyMatch(FaultRecord::isRefusedDamage)) {
       return Optional.empty();
     }
     if (view.leader().isPresent() && !view.hasConnectedLeader()) {

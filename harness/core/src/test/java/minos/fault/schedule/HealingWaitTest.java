@@ -3,6 +3,7 @@ package minos.fault.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ class HealingWaitTest {
   private final Map<Kind, StoreView.SeenEvent> events = new EnumMap<>(Kind.class);
   private String leader = "n1";
   private List<String> paused = List.of("n1");
+  private List<FaultRecord> otherFaults = List.of();
 
   /** Injects a pause that is scripted from second 1 to 2. The store has 3 s for a failover. */
   private void pauseUntil(Kind... until) {
@@ -43,8 +45,8 @@ class HealingWaitTest {
   }
 
   private Next at(long nanos) {
-    List<FaultRecord> active =
-        List.of(ProvenFaults.active("pause-leader", new FaultValue.Nodes(paused)));
+    List<FaultRecord> active = new ArrayList<>(otherFaults);
+    active.add(ProvenFaults.active("pause-leader", new FaultValue.Nodes(paused)));
     var view =
         new StoreView(
             Roles.singleRole(List.of("n1", "n2", "n3")),
@@ -107,6 +109,14 @@ class HealingWaitTest {
   @Test
   void does_not_provoke_an_election_that_the_failed_run_did_not_have() {
     pauseUntil(Kind.WRITE);
+
+    assertInstanceOf(Next.Begin.class, at(2 * SECOND));
+  }
+
+  @Test
+  void waits_for_nothing_while_a_server_refuses_its_damaged_file() {
+    otherFaults = List.of(ProvenFaults.damage(FaultRecord.NOT_RUNNING));
+    pauseUntil(Kind.LEADER, Kind.WRITE);
 
     assertInstanceOf(Next.Begin.class, at(2 * SECOND));
   }

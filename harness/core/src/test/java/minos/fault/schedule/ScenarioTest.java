@@ -60,7 +60,8 @@ class ScenarioTest {
 
     assertEquals(List.of("disk-flip-log-n1"), actions(script, "n2", 1));
     assertEquals(
-        List.of("first: disk-flip-log at the follower n2, for 1.00 s"), ScriptText.describe(script));
+        List.of("first: disk-flip-log at the follower n2, for 1.00 s"),
+        ScriptText.describe(script));
   }
 
   @Test
