@@ -48,7 +48,9 @@ final class NearestFaults {
     List<RecordedRound> rounds = RecordedRound.split(nearestFirst, run.history());
 
     Map<List<FaultScript.Entry>, String> descriptions = new LinkedHashMap<>();
-    if (!rounds.isEmpty()) {
+    if (rounds.isEmpty()) {
+      descriptions.put(List.of(), "the same load with new operations");
+    } else {
       descriptions.put(
           faultsOf(roundsAtOrigin(run, rounds), nearestFirst),
           "the faults at the start of the failure");

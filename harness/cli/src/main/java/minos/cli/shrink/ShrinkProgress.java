@@ -68,10 +68,9 @@ final class ShrinkProgress implements RunShrinker.Listener {
     printLine(
         "%slooking for at most %s"
             .formatted(
-                contradictionSize == 0
+                contradictionSize < 2
                     ? ""
-                    : "%s contradict each other; "
-                        .formatted(ScheduleSizeText.pluralize(contradictionSize, "operation")),
+                    : "%d operations contradict each other; ".formatted(contradictionSize),
                 Durations.readable(runner.budgetNanos())));
     printGoal(finding);
   }
