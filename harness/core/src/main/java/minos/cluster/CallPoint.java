@@ -33,14 +33,14 @@ public record CallPoint(
   public static final String NEXT_WRITE = "next write";
 
   private static final Pattern NEEDS_SPACE =
-      Pattern.compile("(write|allocate|create|rename|link) ");
+      Pattern.compile("(write|allocate|create|rename|link|fsync) ");
 
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(
           "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
               + "hold (?<millis>\\d{1,5}) ms; "
-              + "(?<action>kill|power loss|torn write|go on|fail|short write|failed sync)");
+              + "(?<action>kill|power loss|torn write|go on|fail|no space|short write|failed sync)");
 
   /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {
@@ -49,6 +49,8 @@ public record CallPoint(
     GO_ON,
     /** The call fails with ENOSPC. */
     FAIL,
+    /** The same, but see {@link CallPoint#endsInPowerLoss}. */
+    NO_SPACE,
     /** The power fails when only the first page of a write has reached the disk. */
     TORN_WRITE,
     /** A write ends with its first page, and the next write or sync of that file gets ENOSPC. */
@@ -66,7 +68,7 @@ public record CallPoint(
 
     /** Whether the server gets an error, after which it may exit. */
     public boolean fails() {
-      return this == FAIL || this == SHORT_WRITE || this == FAILED_SYNC;
+      return this == FAIL || this == NO_SPACE || this == SHORT_WRITE || this == FAILED_SYNC;
     }
 
     public boolean cutsWrite() {
@@ -77,7 +79,7 @@ public record CallPoint(
     public boolean appliesTo(String kind) {
       return switch (this) {
         case KILL, POWER_LOSS, GO_ON -> true;
-        case FAIL -> NEEDS_SPACE.matcher(kind).lookingAt();
+        case FAIL, NO_SPACE -> NEEDS_SPACE.matcher(kind).lookingAt();
         case TORN_WRITE, SHORT_WRITE -> kind.startsWith("write ");
         case FAILED_SYNC -> kind.startsWith("fsync ");
       };
@@ -135,6 +137,15 @@ public record CallPoint(
             timing.prefix, isAfterCall ? "after" : "before", kind, holdMillis, action.label());
   }
 
+  /**
+   * Whether healing cuts the power of a server that has gone on after the error. One of the two
+   * errors of a sync ends in a kill, which brings back a write that the server has refused.
+   */
+  public boolean endsInPowerLoss() {
+    return action == Action.FAILED_SYNC
+        || (action == Action.NO_SPACE && !Action.FAILED_SYNC.appliesTo(kind));
+  }
+
   /** Whether the kind names a call and its file, and leaves no choice. */
   public boolean namesOneCall() {
     return !kind.startsWith(ANY_KIND_PREFIX)
@@ -144,6 +155,10 @@ public record CallPoint(
 
   public CallPoint withKind(String newKind) {
     return new CallPoint(newKind, isAfterCall, holdMillis, action, timing);
+  }
+
+  public CallPoint withAction(Action newAction) {
+    return new CallPoint(kind, isAfterCall, holdMillis, newAction, timing);
   }
 
   public CallPoint withTiming(Timing newTiming) {

@@ -40,7 +40,9 @@ public record ErrorPath(String point, Answer answer) implements Comparable<Error
       if (fault.action() == Action.KILL) {
         return Optional.of(fault.isAfterCall() ? KILL_AFTER : KILL_BEFORE);
       }
-      return Stream.of(values()).filter(it -> it.action == fault.action()).findFirst();
+      return fault.action() == Action.NO_SPACE
+          ? Optional.of(NO_SPACE)
+          : Stream.of(values()).filter(it -> it.action == fault.action()).findFirst();
     }
 
     public Action action() {

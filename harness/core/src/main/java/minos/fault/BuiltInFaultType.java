@@ -270,7 +270,7 @@ public enum BuiltInFaultType implements FaultType {
   ERROR_AT_CALL(
       atSystemCall(
               CallPoint.Action.FAIL,
-              "fails one write, creation or rename of a file (ENOSPC); restarted later")
+              "fails one write, sync, creation or rename of a file (ENOSPC); restarted later")
           .notSelectedWithFamily()
           .denseWeight(2));
 
@@ -310,7 +310,7 @@ public enum BuiltInFaultType implements FaultType {
       case KILL -> CRASH_AT_CALL;
       case POWER_LOSS, TORN_WRITE -> POWER_LOSS_AT_CALL;
       case GO_ON -> STALL_AT_CALL;
-      case FAIL, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
+      case FAIL, NO_SPACE, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
     };
   }
 

@@ -259,11 +259,13 @@ final class LineageFinder {
   }
 
   private static Step wentDown(String node, FaultRecord crash) {
+    // A damage is proven only once the server has started again, which may take long.
+    String verb = crash.fault().type().damagesFile() ? "had gone down: " : "went down: ";
     return new Step(
         RunFacts.downNanos(crash),
         node,
         Station.WENT_DOWN,
-        (RunFacts.restartsWhenHealed(crash) ? "had restarted: " : "went down: ")
+        (RunFacts.restartsWhenHealed(crash) ? "had restarted: " : verb)
             + crash.fault().type().label());
   }
 

@@ -319,29 +319,46 @@ public final class RealTrials<R> implements Trials {
     if (schedule.generatedLoadDuration().isPresent()) {
       return measureUnderLoad(schedule);
     }
-    // The same few operations win a race only now and then; the many of a load fail more often.
-    Optional<Load> betterLoad = smallestLoad.or(this::recordedLoadIfQuick);
-    CandidateBatches<R>.Batch batch =
-        repeat(
-            schedule,
-            RESULT_REPEATS,
-            it -> betterLoad.isPresent() && it.passedRuns > 0,
-            /* reserveNanos= */ 0);
-    if (betterLoad.isEmpty() || batch.passedRuns == 0 || runner.isOver()) {
-      return new Result<>(
-          smallest, smallest, batch.startedRuns, batch.failedRuns(), Optional.empty());
+    Optional<Load> betterLoad = betterLoad();
+    if (betterLoad.isEmpty() || !isRaceOfClients()) {
+      CandidateBatches<R>.Batch batch =
+          repeat(
+              schedule,
+              RESULT_REPEATS,
+              it -> betterLoad.isPresent() && it.passedRuns > 0,
+              /* reserveNanos= */ 0);
+      if (betterLoad.isEmpty() || batch.passedRuns == 0 || runner.isOver()) {
+        return new Result<>(
+            smallest, smallest, batch.startedRuns, batch.failedRuns(), Optional.empty());
+      }
     }
     beforeRepeats.run();
     meanNanosToFailure = betterLoad.get().meanNanosToFailure();
     return measureUnderLoad(betterLoad.get().rounds());
   }
 
-  private Optional<Load> recordedLoadIfQuick() {
+  /**
+   * The same few operations win a race only now and then, and never in a build with another speed,
+   * which would then count as fixed.
+   */
+  private boolean isRaceOfClients() {
+    RunSchedule schedule = smallest.schedule();
+    return !keepsOperations
+        && schedule.generatedLoadDuration().isEmpty()
+        && schedule.activeClients().size() > 1;
+  }
+
+  /** A load to take the place of recorded operations, if the budget suffices to measure it. */
+  private Optional<Load> betterLoad() {
     RunSchedule original = recorded.schedule();
     long nanos = recorded.failedAtNanos();
-    return Optional.of(original.truncatedAt(nanos).asRounds(original.clientCount(), Duration.ZERO))
-        .filter(any -> RESULT_MTTF_FACTOR * nanos <= LOAD_MAX.toNanos())
-        .map(rounds -> new Load(rounds, nanos));
+    boolean isQuick =
+        RESULT_MTTF_FACTOR * nanos <= LOAD_MAX.toNanos()
+            || 2 * RESULT_REPEATS * nanos <= runner.budgetNanos();
+    return smallestLoad.or(() ->
+        Optional.of(original.truncatedAt(nanos).asRounds(original.clientCount(), Duration.ZERO))
+            .filter(any -> isQuick)
+            .map(rounds -> new Load(rounds, nanos)));
   }
 
   /**
@@ -393,9 +410,10 @@ public final class RealTrials<R> implements Trials {
 
   /** The time to reserve for {@link #measureResult}; from a tenth to half of the whole time. */
   private long reservedNanos() {
+    long loadNanos = isRaceOfClients() ? betterLoad().map(Load::meanNanosToFailure).orElse(0L) : 0;
     return search.found().isPresent()
         ? Math.clamp(
-            RESULT_REPEATS * runs.amortizedFailedRunNanos(),
+            RESULT_REPEATS * (runs.amortizedFailedRunNanos() + loadNanos),
             runner.budgetNanos() / 10,
             runner.budgetNanos() / 2)
         : 0;

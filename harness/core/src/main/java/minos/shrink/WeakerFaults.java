@@ -61,13 +61,7 @@ public final class WeakerFaults {
     Map<String, NodeChange> changes = new TreeMap<>(atSystemCalls.changes());
     changes.replaceAll((node, change) ->
         change instanceof NodeChange.AtCall(CallPoint point)
-            ? new NodeChange.AtCall(
-                new CallPoint(
-                    point.kind(),
-                    point.isAfterCall(),
-                    point.holdMillis(),
-                    CallPoint.Action.KILL,
-                    point.timing()))
+            ? new NodeChange.AtCall(point.withAction(CallPoint.Action.KILL))
             : change);
     return new FaultValue.Changes(changes);
   }

@@ -187,6 +187,21 @@ class RepeatedFailureTest {
     assertEquals(10, result.failedRepeats());
   }
 
+  @Test
+  void takes_a_load_for_a_race_of_two_clients_even_if_their_operations_always_fail() {
+    RunSchedule quick = WHOLE.withFaults(List.of()).mapTimes(nanos -> nanos / 10);
+    Predicate<RunSchedule> fails =
+        it ->
+            it.generatedLoadDuration().isPresent()
+                || (isStale(it) && it.activeClients().size() > 1);
+
+    RealTrials.Result<String> result =
+        madeUp.shrinkWith(LONG, quick, false, schedule -> new Immediate(schedule, fails));
+
+    assertEquals(2, result.smallest().schedule().operationCount());
+    assertTrue(result.repeated().schedule().generatedLoadDuration().isPresent());
+  }
+
   /** A run that fails under a generated load, which happens to have the operations of WHOLE. */
   private record Loaded(RunSchedule schedule) implements ScheduleExecution<String> {
     @Override

@@ -19,7 +19,7 @@ import minos.fault.NodeChange;
 final class CallPointInjector implements SingleNodeFaultInjector {
   private final Object linkLock;
 
-  private final Map<String, CallPoint.Action> errorByNode = new HashMap<>();
+  private final Map<String, CallPoint> errorByNode = new HashMap<>();
   private volatile boolean isDisarmed;
 
   /**
@@ -63,7 +63,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
             new FaultNotApplicableException(
                 node.name() + " " + whyMissed(callPoint, systemCalls.seenKinds())));
     if (callPoint.action().fails()) {
-      errorByNode.put(node.name(), callPoint.action());
+      errorByNode.put(node.name(), hit.point());
       node.mayEnd(/* mayExit= */ true);
     }
     synchronized (linkLock) {
@@ -105,10 +105,10 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     systemCallsOf(node).release();
     List<String> evidence = new ArrayList<>();
-    CallPoint.Action error = errorByNode.remove(node.name());
+    CallPoint error = errorByNode.remove(node.name());
     if (error != null) {
       // After an I/O error, a correct server may exit or refuse writes until it is restarted.
-      if (error == CallPoint.Action.FAILED_SYNC && node.state() == Node.State.RUNNING) {
+      if (error.endsInPowerLoss() && node.state() == Node.State.RUNNING) {
         node.require(HasPowerSupply.class).losePower(); // only that shows what the disk lacks
         DiskUse.of(node).ifPresent(it -> evidence.add(it.describe(node.name())));
       } else {

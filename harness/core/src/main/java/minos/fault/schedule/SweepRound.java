@@ -38,9 +38,9 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
         targets.roles().mainRole().nodes().contains(aim.node()) && !targets.followers().isEmpty();
     AimedRound aimed = new AimedRound(targets, steps);
     if (hasReplicas && aimed.canPartition()) {
-      // The other holders would repair the node before clients could see what it has lost. But half
-      // a record harms only the writes behind it, so these have to come first.
-      boolean restartsTwice = aim.answer().action().cutsWrite();
+      // The other holders would repair the node before clients could see what it has lost. But a torn
+      // record harms only the writes behind it, which need a restart first.
+      boolean restartsTwice = aim.answer() == Answer.TORN_WRITE;
       return aimed.onBareMajorityWith(aim.node(), () -> strike(aim, restartsTwice));
     }
     steps.add(strike(aim, /* restartsTwice= */ true));
@@ -58,7 +58,16 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
                 CallPoint.ANY_KIND_PREFIX + steps.nextSeed().state(),
                 action.kills() ? AimedRound.HOLD_MILLIS : 0,
                 aim.needsRestart() ? CallPoint.Timing.AFTER_RESTART : CallPoint.Timing.NOW);
-    RoundStep restart = steps.injectAtSyscall(typeOf(aim.answer()), aim.node(), point);
+    // A restart by a kill would let the recovery sync what the server acknowledged after the error.
+    boolean cutsPower =
+        aim.answer() == Answer.NO_SPACE
+            && restartsTwice
+            && targets.isSelectedFor(aim.node(), BuiltInFaultType.POWER_LOSS);
+    RoundStep restart =
+        steps.injectAtSyscall(
+            typeOf(aim.answer()),
+            aim.node(),
+            cutsPower ? point.withAction(CallPoint.Action.NO_SPACE) : point);
     if (!action.kills()) {
       steps.add(new RoundStep.Sleep(SETTLE_NANOS));
       // A correct server may exit or refuse writes now, so this does not wait long.

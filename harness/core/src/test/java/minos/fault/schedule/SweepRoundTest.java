@@ -22,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A round of the sweep")
 class SweepRoundTest {
@@ -34,13 +35,14 @@ class SweepRoundTest {
         rounds(FAULTS, view(1, "n1", path(Answer.NO_SPACE, 0, 0))));
   }
 
-  @Test
-  void cuts_off_the_other_holder_before_the_struck_replica_returns() {
+  @ParameterizedTest
+  @EnumSource(names = {"FAILED_SYNC", "SHORT_WRITE", "NO_SPACE"})
+  void cuts_off_the_other_holder_before_the_struck_replica_returns(Answer error) {
     assertEquals(
         Set.of(
             "partition follower, error-at-call follower, partition leader, restart, stop-partition,"
                 + " stop-partition"),
-        rounds(FAULTS + ",partition", view(3, "n2", path(Answer.FAILED_SYNC, 0, 0))));
+        rounds(FAULTS + ",partition", view(3, "n2", path(error, 0, 0))));
   }
 
   @Test
@@ -72,11 +74,19 @@ class SweepRoundTest {
     SeenErrorPath tried = path(Answer.FAILED_SYNC, 1, 0);
 
     assertEquals(
-        "restart; before 'x'; hold 0 ms; fail",
+        "restart; before 'x'; hold 0 ms; no space",
         firstFault(FAULTS, List.of(tried, path(Answer.NO_SPACE, 0, 1))).withKind("x").label());
     assertEquals(
         CallPoint.Action.FAILED_SYNC,
         firstFault(FAULTS, List.of(tried, path(Answer.NO_SPACE, 0, 2))).action());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write log after fsync, true", "fsync log after write, false"})
+  void cuts_the_power_after_a_full_disk_unless_a_sync_met_it(String kind, boolean cutsPower) {
+    CallPoint fault = firstFault(FAULTS, List.of(path(Answer.NO_SPACE, 0, 0)));
+
+    assertEquals(cutsPower, fault.withKind(kind).endsInPowerLoss());
   }
 
   @Test

@@ -48,6 +48,9 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** The file that a short write has filled; its next write or sync fails. */
   private Optional<Path> fullFile = Optional.empty();
 
+  /** The file whose next write would make up for its failed sync, and so is not answered. */
+  private Optional<Path> stalledFile = Optional.empty();
+
   /** After a torn write, no call is answered: another thread could append behind its first part. */
   private boolean awaitsPowerLoss;
 
@@ -100,6 +103,7 @@ public abstract sealed class Supervisor implements AutoCloseable
     lastCallByFilePattern.clear();
     points.beforeStart();
     fullFile = Optional.empty();
+    stalledFile = Optional.empty();
     awaitsPowerLoss = false;
     listener = Optional.of(new CallListener(socket, this::receive));
   }
@@ -137,7 +141,7 @@ public abstract sealed class Supervisor implements AutoCloseable
    */
   synchronized void answerUnlessTrapped(
       CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
-    if (awaitsPowerLoss && fileCall.isPresent()) {
+    if (fileCall.filter(this::waitsForPowerLoss).isPresent()) {
       return;
     }
     if (fileCall.filter(this::needsSpaceInFullFile).isPresent()) {
@@ -157,6 +161,10 @@ public abstract sealed class Supervisor implements AutoCloseable
     if (!isHeld) {
       answer.run();
     }
+  }
+
+  private boolean waitsForPowerLoss(FileCall call) {
+    return awaitsPowerLoss || (call.isWrite() && stalledFile.equals(Optional.of(call.file())));
   }
 
   /**
@@ -215,6 +223,7 @@ public abstract sealed class Supervisor implements AutoCloseable
         fullFile = Optional.of(fileCall.file());
         part.get().complete();
       } else if (action == Action.FAILED_SYNC) {
+        stalledFile = Optional.of(fileCall.file()).filter(any -> wouldAppendRepair(fileCall));
         recordFailedSync(call, fileCall);
         call.completeWith(EIO);
       } else {

@@ -56,7 +56,8 @@ class ErrorAnswersTest {
           w 'x', 5000; n s_; n s_                                  | E5 1 | o*4000 0*5000
           # An append saves the page that it shares.
           w 'x', 5000; n s_; w 'y', 10; n s_                       | E5 1 | o*4000 0*4192 x*808 y*10
-          w 'x', 50; n s_; w 'y', 10; n s_                         | E5 1 | o*4000 x*50 y*10
+          # If that would save all, the append waits; here, until a signal ends the script.
+          w 'x', 50; n s_; n s_; alarm 1; w 'y', 10; n s_          | E5 1 | o*4000 0*50
           # Correct servers: they write the same bytes again, or cut them off.
           w 'x', 5000; n s_; sysseek F, 4000, 0; w 'x', 5000; n s_ | E5 1 | o*4000 x*5000
           w 'x', 5000; n s_; truncate F, 4000; n s_                | E5 1 | o*4000
@@ -74,6 +75,18 @@ class ErrorAnswersTest {
       WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
 
       assertEquals(content, SupervisedScripts.tree(data).get("a"));
+    }
+  }
+
+  @Test
+  void has_no_space_for_a_sync_once_and_loses_nothing_by_that() throws Exception {
+    try (ProcessSupervisor supervisor = supervisor()) {
+      String fault = "before 'fsync a after write'; hold 0 ms; no space";
+
+      assertEquals("E28 1", strike(supervisor, "0", fault, "w 'x', 5000; n s_; n s_"));
+      WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
+
+      assertEquals("o*4000 x*5000", SupervisedScripts.tree(data).get("a"));
     }
   }
 
