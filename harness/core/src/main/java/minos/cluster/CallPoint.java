@@ -38,9 +38,10 @@ public record CallPoint(
   /** Matches {@code restart; before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(
-          "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; hold"
-              + " (?<millis>\\d{1,5}) ms; (?<action>kill|power loss|torn write|go on|fail|no"
-              + " space|short write|failed sync)");
+          "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
+              + "hold (?<millis>\\d{1,5}) ms; "
+              + "(?<action>kill|power loss|torn write|go on|"
+              + "fail|no space|short write|failed sync)");
 
   /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {

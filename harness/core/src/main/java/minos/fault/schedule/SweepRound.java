@@ -39,8 +39,7 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
     AimedRound aimed = new AimedRound(targets, steps);
     if (hasReplicas && aimed.canPartition()) {
       // The other holders would repair the node before clients could see what it has lost. But a
-      // torn
-      // record harms only the writes behind it, which need a restart first.
+      // torn record harms only the writes behind it, which need a restart first.
       boolean restartsTwice = aim.answer() == Answer.TORN_WRITE;
       return aimed.onBareMajorityWith(aim.node(), () -> strike(aim, restartsTwice));
     }
