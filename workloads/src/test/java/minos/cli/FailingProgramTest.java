@@ -44,6 +44,7 @@ class FailingProgramTest {
 
   @Tag("long")
   @Test
+  @Tag("nightly")
   void fails_again_by_its_schedule_and_is_shrunk_to_what_shows_it() {
     String unused = InstalledInterpreter.needed("python3");
 

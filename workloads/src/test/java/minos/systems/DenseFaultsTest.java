@@ -51,6 +51,7 @@ class DenseFaultsTest {
 
   @Test
   @Tag("computing")
+  @Tag("nightly")
   void are_recorded_with_their_events_and_repeated_and_shrunk() throws IOException {
     EmbeddedCommandLine.Result run =
         minos(

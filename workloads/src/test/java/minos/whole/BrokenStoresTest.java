@@ -124,6 +124,7 @@ class BrokenStoresTest {
   @ParameterizedTest
   @MethodSource("kinds")
   @Tag("alone")
+  @Tag("nightly")
   void passes_without_its_defect(Clients clients, @TempDir Path folder) throws IOException {
     EmbeddedCommandLine.Result run =
         run("none", clients, folder, "--time=" + (ALL ? "30s" : "10s"));

@@ -41,6 +41,7 @@ class FailingStoreNeverPassesTest {
           after-restart | nodes: 3, fault-script: damage.json, time: 8s           | 2 | crash: KeyError
           leak          | time: 6s                                                | 0 | descriptors of n1 grew steadily
           """)
+  @Tag("nightly")
   void reports_how_else_the_store_fails(String bug, String options, int exitCode, String words)
       throws IOException {
     EmbeddedCommandLine.Result result = suite(bug, "{" + options + "}");

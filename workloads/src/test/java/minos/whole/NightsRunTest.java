@@ -82,6 +82,7 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
   }
 
   @Test
+  @Tag("nightly")
   void shrink_a_bug_and_look_behind_it_and_see_its_fix_in_shards() throws Exception {
     String first = minos(1, "suite", simulated(", flaw: RD01", ""));
     assertHas(first, "findings: 1 new new");
@@ -145,6 +146,7 @@ write: {http: "PUT http://127.0.0.1:{client}/{key}", body: "{value}"}
   }
 
   @Test
+  @Tag("nightly")
   void draw_only_the_marked_variables_that_the_user_has_not_chosen() throws Exception {
     String store =
         describe(

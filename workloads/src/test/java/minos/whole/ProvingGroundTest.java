@@ -99,6 +99,7 @@ class ProvingGroundTest {
   }
 
   @Test
+  @Tag("nightly")
   void finds_no_violation_without_a_bug_and_lets_faults_follow_events() throws Exception {
     try (MinosProcess run = run("", "--time=15s")) {
       assertEquals(0, run.exit(), run.said());

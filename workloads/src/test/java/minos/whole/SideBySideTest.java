@@ -51,6 +51,7 @@ class SideBySideTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"log", "files"})
+  @Tag("nightly")
   void passes_with_a_fixed_folder_that_the_description_does_not_tell(String habit)
       throws Exception {
     String output = suite(habit, "time: 4s, seed: 1..3");

@@ -14,12 +14,14 @@ import minos.shrink.MeasuredLoad;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Draws the runs of shrinking and of the replay for a bug with a known rate, which nobody fixes.
  */
+@Tag("computing")
 @DisplayName("A bug that is still there")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class FalseFixTest {

@@ -93,6 +93,7 @@ class Cs3700Test {
     "garbage, n1 sent something that is not a JSON object: Segmentation fault",
     "stranger, 'n1 sent a message to unknown node ABCD: {'",
   })
+  @Tag("nightly")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String behaviour, String says)
       throws Exception {
     RunResult result = run(behaviour, "none").result();

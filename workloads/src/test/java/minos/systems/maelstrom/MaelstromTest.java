@@ -106,6 +106,7 @@ class MaelstromTest {
     "kafka, 1, VALID",
     "kafka, 3, INVALID",
   })
+  @Tag("nightly")
   void that_tells_others_nothing_is_right_only_alone(String workload, int nodes, Validity expected)
       throws Exception {
     ProgramRun run = ProgramRun.of(workload, python("alone.py", workload), nodes, "none", 1);
@@ -142,6 +143,7 @@ class MaelstromTest {
             + " # n0 answered a client without 'in_reply_to'",
         "exit 3                        # n0 exited with code 3",
       })
+  @Tag("nightly")
   void that_talks_nonsense_is_no_pass_and_is_told_so(String deed, String says) throws Exception {
     RunResult result = ProgramRun.ofSilent("echo", script(deed), Duration.ofSeconds(1)).result();
 

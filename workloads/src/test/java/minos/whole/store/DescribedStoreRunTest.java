@@ -243,6 +243,7 @@ class DescribedStoreRunTest {
     "at-most-once, false, 1",
     "exactly-once, false, 1"
   })
+  @Tag("nightly")
   void checks_a_queue_for_what_it_promises(String promise, boolean loses, int exitCode)
       throws IOException {
     EmbeddedCommandLine.Result run = runQueue(promise, loses);

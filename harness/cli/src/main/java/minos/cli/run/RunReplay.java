@@ -173,7 +173,7 @@ record RunReplay(
     List<Test> ways = new ArrayList<>(rounds.stream().limit(ROUNDS_TRIED).toList());
     ways.add(Math.min(2, ways.size()), original);
     ways.add(Math.min(3, ways.size()), test);
-    return ways;
+    return List.copyOf(ways);
   }
 
   private boolean warnIfOtherVersion(String recorded) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckSmallHeapTest {
   @Test
   @Tag("long")
+  @Tag("nightly")
   void is_refused_early_if_it_will_not_fit_in_memory_but_can_be_converted(@TempDir Path folder)
       throws Exception {
     Path file = folder.resolve("long.jsonl");

@@ -38,6 +38,7 @@ class ModelInferenceTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("kinds")
   @Tag("long")
+  @Tag("nightly")
   void never_give_a_verdict_that_is_wrong_for_what_the_objects_are(String kind) throws Exception {
     Map<Validity, Integer> seen = new EnumMap<>(Validity.class);
     for (int seed = SEED; seed < SEED + HISTORIES; seed++) {
