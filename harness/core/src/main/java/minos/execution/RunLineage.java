@@ -55,13 +55,14 @@ final class RunLineage {
     boolean needsLeaders = RunCauses.hasContradiction(outcome);
     this.facts =
         new RunFacts(
-            load.info().test().roles().mainRole().nodes(),
-            history.operations(),
-            load.faults(),
-            leadersOf(
-                needsLeaders ? LeadershipReader.read(folder, load.info(), history) : List.of()),
-            sightings::forEach,
-            workload.writesUniqueValues());
+                load.info().test().roles().mainRole().nodes(),
+                history.operations(),
+                load.faults(),
+                leadersOf(
+                    needsLeaders ? LeadershipReader.read(folder, load.info(), history) : List.of()),
+                sightings::forEach,
+                workload.writesUniqueValues())
+            .withDatedRestarts();
     this.sight = new Sight(facts);
   }
 

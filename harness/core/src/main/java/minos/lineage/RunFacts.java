@@ -1,5 +1,6 @@
 package minos.lineage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.FaultValue;
 import minos.history.Operation;
 import minos.sighting.MarkSighting;
 import minos.sighting.Marks;
@@ -32,6 +34,49 @@ public record RunFacts(
 
   public RunFacts withHistory(List<Operation> other) {
     return new RunFacts(nodes, other, faults, leaders, sightings, hasUniqueValues);
+  }
+
+  /**
+   * Ends each error of a disk with the restart of its node. The healing ends only once all its
+   * nodes are ready, and by then a new process may have answered clients.
+   */
+  public RunFacts withDatedRestarts() {
+    if (faults.stream().noneMatch(RunFacts::restartsWhenHealed)) {
+      return this;
+    }
+    List<MarkSighting> starts = new ArrayList<>();
+    sightings.accept(it -> {
+      if (it.kind() == MarkSighting.Kind.STARTING) {
+        starts.add(it);
+      }
+    });
+    List<FaultRecord> dated =
+        faults.stream()
+            .flatMap(it ->
+                restartsWhenHealed(it) && it.proven() && it.healed()
+                    ? it.nodes().stream().map(node -> endingAtRestart(it, node, starts))
+                    : Stream.of(it))
+            .toList();
+    return new RunFacts(nodes, history, dated, leaders, sightings, hasUniqueValues);
+  }
+
+  private static FaultRecord endingAtRestart(
+      FaultRecord error, String node, List<MarkSighting> starts) {
+    long injected = Objects.requireNonNull(error.injectedNanos());
+    long restart =
+        starts.stream()
+            .filter(it -> it.node().equals(node) && it.nanos() > injected)
+            .mapToLong(MarkSighting::nanos)
+            .reduce(downNanos(error), Math::min);
+    return new FaultRecord(
+        error.fault(),
+        new FaultValue.Nodes(List.of(node)),
+        error.requestedNanos(),
+        error.injection(),
+        error.healing().with(restart, error.healing().evidence()),
+        error.errors(),
+        error.availability(),
+        error.exposure());
   }
 
   int majority() {

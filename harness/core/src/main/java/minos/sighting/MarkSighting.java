@@ -31,6 +31,8 @@ public record MarkSighting(long nanos, Kind kind, int mark, String node, String 
     FILE_SYNC,
     /** The node synced a file without marks, which may hold values in another form. */
     OPAQUE_SYNC,
+    /** A new process of the node is about to start. */
+    STARTING,
     /** The node may write or sync in ways that Minos does not see. */
     UNWATCHED;
 

@@ -102,6 +102,10 @@ public final class MarkedFiles {
     report(Kind.OPAQUE_SYNC, /* mark= */ 0, /* file= */ "");
   }
 
+  public void noteStart() {
+    report(Kind.STARTING, /* mark= */ 0, /* file= */ "");
+  }
+
   public void markUnwatched() {
     log.markUnwatched(node);
   }

@@ -77,6 +77,8 @@ class MissedWriteCauseTest {
         "HOLDER_ANSWERED | 6-7 n2 stall-at-call",
         "RESTARTED_WITHOUT_IT | 6-7 n2 error-at-call",
         "HOLDER_ANSWERED | 6-13 n2 error-at-call",
+        "RESTARTED_WITHOUT_IT | 6-13 n2 error-at-call; 7 n2 STARTING 0",
+        "HOLDER_ANSWERED | 6-13 n2 error-at-call; 1 n2 STARTING 0; 7 n1 STARTING 0",
       })
   void is_a_restart_only_if_the_process_ended_between_receipt_and_answer(
       Cause.Kind kind, String fault) {

@@ -152,7 +152,8 @@ final class RunSketch {
     sightings.sort(Comparator.comparingLong(MarkSighting::nanos));
     changes.sort(Comparator.comparingLong(Leaders.Change::nanos));
     return new RunFacts(
-        nodes, history, faults, new Leaders(changes), sightings::forEach, hasUniqueValues);
+            nodes, history, faults, new Leaders(changes), sightings::forEach, hasUniqueValues)
+        .withDatedRestarts();
   }
 
   Sight sight() {

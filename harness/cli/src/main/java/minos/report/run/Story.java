@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import minos.cluster.DiskUse;
+import minos.fault.BuiltInFaultType;
 import minos.report.FaultPeriod;
 import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
@@ -76,7 +77,13 @@ public record Story(
     for (FaultPeriod fault : timeline.faultPeriods()) {
       if (fault.proof().proven() && fault.overlaps(start, end)) {
         candidates.add(event(timeline, Math.min(fault.from(), end), Kind.FAULT, fault.label()));
-        addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
+        String healing =
+            "end of "
+                + fault.kind()
+                + (fault.kind().startsWith(BuiltInFaultType.ERROR_AT_CALL.label())
+                    ? ", by a restart"
+                    : "");
+        addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, healing));
         // The evidence of a power loss names the files that lost changes.
         fault.proof().lines().stream()
             .filter(DiskUse::namesFiles)

@@ -147,6 +147,7 @@ final class CallSightings {
       reread(Kind.OUT_OF_SIGHT, files.names());
     }
     hasUnseenChanges = false;
+    files.noteStart();
   }
 
   /** Reads what a power loss has left of the files that it changed. */
