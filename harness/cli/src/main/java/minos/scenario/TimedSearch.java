@@ -27,9 +27,9 @@ import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.TimedCheck;
 import minos.run.Workload;
-import minos.run.WorkloadSettings;
 import minos.run.series.Footprint;
 import minos.shrink.FailedRun;
+import minos.shrink.LoadMinimum;
 import minos.shrink.MeasuredLoad;
 import minos.shrink.RealTrials;
 import minos.shrink.RecordedSchedules;
@@ -226,7 +226,7 @@ public final class TimedSearch implements ShrinkSearch {
             .recording()
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
-            .map(test -> withMinOperations(test, result.meanOperationsToFailure())),
+            .map(test -> LoadMinimum.addTo(test, result.failures())),
         result.failedRepeats(),
         result.repeats() - uncountedRuns,
         rounds,
@@ -234,12 +234,6 @@ public final class TimedSearch implements ShrinkSearch {
         List.copyOf(context.seenBeside()),
         // A suite finds other bugs by itself.
         isForSuite ? Map.of() : context.otherFindingRuns());
-  }
-
-  /** The simulation needs no minimum: its time does not depend on the store's speed. */
-  private static Test withMinOperations(Test test, long count) {
-    WorkloadSettings settings = test.clients().settings().withMinOperations(count);
-    return test.isSimulated() ? test : test.with(test.clients().with(settings));
   }
 
   /**

@@ -83,6 +83,7 @@ public record RunPlan(
    * @param finalReads reads after all faults are healed; ends by itself
    * @param nextAttempt what to try after a final read that did not succeed
    * @param countMin a slow store gets a longer load, until so many operations have begun
+   * @param changesMin and until it has acknowledged so many changes, unless there is a script
    */
   public record Operations(
       Generator load,
@@ -90,7 +91,8 @@ public record RunPlan(
       Generator finalReads,
       UnaryOperator<Invocation> nextAttempt,
       boolean hasUniqueValues,
-      int countMin) {}
+      int countMin,
+      int changesMin) {}
 
   /**
    * How the clients of a run send their operations.
@@ -187,7 +189,8 @@ public record RunPlan(
             : reads,
         failedRead -> NodeSwitchingGenerator.routeAnywhere(workload.nextAttempt(failedRead)),
         workload.writesUniqueValues(),
-        test.clients().settings().minOperations());
+        test.clients().settings().minOperations(),
+        test.clients().settings().minChanges());
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

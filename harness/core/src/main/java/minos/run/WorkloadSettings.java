@@ -20,6 +20,9 @@ public record WorkloadSettings(Map<String, String> values) {
   /** Setting: the load goes on until it has begun so many operations. Every workload accepts it. */
   public static final String MIN_OPERATIONS = "min-operations";
 
+  /** Setting: the same for acknowledged changes. */
+  public static final String MIN_CHANGES = "min-changes";
+
   /** Setting: which servers answer reads, for stores that let clients choose. */
   public static final String READ_FROM = "read-from";
 
@@ -141,10 +144,24 @@ public record WorkloadSettings(Map<String, String> values) {
     return count == 0 ? this : with(MIN_OPERATIONS, Long.toString(count));
   }
 
+  /**
+   * How many changes the store must acknowledge; 0 if unset.
+   *
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
+   */
+  public int minChanges() {
+    return count(MIN_CHANGES, /* defaultValue= */ 0);
+  }
+
+  public WorkloadSettings withMinChanges(long count) {
+    return count == 0 ? this : with(MIN_CHANGES, Long.toString(count));
+  }
+
   /** For a smaller run of a scenario, which may need fewer operations. */
-  public WorkloadSettings withoutMinOperations() {
+  public WorkloadSettings withoutMinimums() {
     Map<String, String> rest = new TreeMap<>(values);
     rest.remove(MIN_OPERATIONS);
+    rest.remove(MIN_CHANGES);
     return new WorkloadSettings(rest);
   }
 

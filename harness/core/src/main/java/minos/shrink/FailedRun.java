@@ -3,11 +3,13 @@ package minos.shrink;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import minos.cluster.Mishap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
+import minos.run.OperationEffect;
 
 /**
  * A failed run of the user's programs.
@@ -58,9 +60,7 @@ public record FailedRun<R>(
 
   /** How many operations of the load had begun when the run failed. */
   long operationsToFailure() {
-    long loadEndNanos =
-        schedule.generatedLoadDuration().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-    long untilNanos = Math.min(failedAtNanos(), loadEndNanos);
+    long untilNanos = loadNanosToFailure();
     long begun =
         RecordedSchedules.invocations(history, schedule.clientCount()).stream()
             .filter(op -> op.time() <= untilNanos)
@@ -68,6 +68,21 @@ public record FailedRun<R>(
     return schedule.generatedLoadDuration().isEmpty()
         ? Math.min(begun, schedule.ops().size())
         : begun;
+  }
+
+  /** The effects of the changes that were acknowledged when the run failed. */
+  Stream<OperationEffect> changesToFailure() {
+    long untilNanos = loadNanosToFailure();
+    return history.operations().stream()
+        .filter(it -> it.isOk() && it.completion().orElseThrow().time() <= untilNanos)
+        .map(it -> OperationEffect.of(it.f(), it.argument()))
+        .filter(OperationEffect::mayWrite);
+  }
+
+  long loadNanosToFailure() {
+    return Math.min(
+        failedAtNanos(),
+        schedule.generatedLoadDuration().map(Duration::toNanos).orElse(Long.MAX_VALUE));
   }
 
   /** Whether one of several nodes has led, so that another may lead in the next run. */

@@ -90,11 +90,6 @@ public final class RealTrials<R> implements Trials {
     public Optional<Duration> sufficientLoad() {
       return load.map(MeasuredLoad::sufficient);
     }
-
-    /** A slower build must get this far, or it would pass with the bug still in it. */
-    public long meanOperationsToFailure() {
-      return (long) failures.stream().mapToLong(FailedRun::operationsToFailure).average().orElse(0);
-    }
   }
 
   /**
@@ -348,7 +343,11 @@ public final class RealTrials<R> implements Trials {
         && schedule.activeClients().size() > 1;
   }
 
-  /** A load to take the place of recorded operations, if the budget suffices to measure it. */
+  /**
+   * A load to take the place of recorded operations, if the budget suffices to measure it. A race
+   * gets one in any case: a scenario that confirms no fix is better than one that confirms a false
+   * one.
+   */
   private Optional<Load> betterLoad() {
     RunSchedule original = recorded.schedule();
     long nanos = recorded.failedAtNanos();
@@ -357,7 +356,7 @@ public final class RealTrials<R> implements Trials {
             || 2 * RESULT_REPEATS * nanos <= runner.budgetNanos();
     return smallestLoad.or(() ->
         Optional.of(original.truncatedAt(nanos).asRounds(original.clientCount(), Duration.ZERO))
-            .filter(any -> isQuick)
+            .filter(any -> isQuick || isRaceOfClients())
             .map(rounds -> new Load(rounds, nanos)));
   }
 

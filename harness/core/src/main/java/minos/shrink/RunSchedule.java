@@ -87,7 +87,7 @@ public record RunSchedule(
         new ClientPlan(
                 baseClients.workload(), clientCount, baseClients.rate(), baseClients.keyCount())
             .withIsolation(baseClients.isolation())
-            .with(baseClients.settings().withoutMinOperations());
+            .with(baseClients.settings().withoutMinimums());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
     // A "quiet" latency is constant except for the listed messages; apart() sets the latency.
     Optional<Latency> latency =

@@ -87,7 +87,8 @@ public final class SimulatedMapRun {
             finalReads,
             nextAttempt,
             /* hasUniqueValues= */ false,
-            /* countMin= */ 0),
+            /* countMin= */ 0,
+            /* changesMin= */ 0),
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new FaultPlan(
             faultScript.map(FaultScript::distinctFaults).orElse(kinds),

@@ -52,7 +52,6 @@ class RealTrialsTest {
     assertEquals(2, least.operationCount());
     assertEquals(List.of(), least.faults());
     assertEquals(2, least.activeClients().size());
-    assertEquals(2, result.meanOperationsToFailure());
     assertEquals(10, result.repeats());
     assertEquals(10, result.failedRepeats());
   }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The failure that shrinking repeats and measures")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -187,16 +188,17 @@ class RepeatedFailureTest {
     assertEquals(10, result.failedRepeats());
   }
 
-  @Test
-  void takes_a_load_for_a_race_of_two_clients_even_if_their_operations_always_fail() {
-    RunSchedule quick = WHOLE.withFaults(List.of()).mapTimes(nanos -> nanos / 10);
+  @ParameterizedTest
+  @ValueSource(longs = {1, 100})
+  void takes_a_load_for_a_race_of_two_clients_even_if_their_operations_always_fail(long rarity) {
+    RunSchedule race = WHOLE.withFaults(List.of()).mapTimes(nanos -> rarity * nanos / 10);
     Predicate<RunSchedule> fails =
         it ->
             it.generatedLoadDuration().isPresent()
                 || (isStale(it) && it.activeClients().size() > 1);
 
     RealTrials.Result<String> result =
-        madeUp.shrinkWith(LONG, quick, false, schedule -> new Immediate(schedule, fails));
+        madeUp.shrinkWith(LONG, race, false, schedule -> new Immediate(schedule, fails));
 
     assertEquals(2, result.smallest().schedule().operationCount());
     assertTrue(result.repeated().schedule().generatedLoadDuration().isPresent());

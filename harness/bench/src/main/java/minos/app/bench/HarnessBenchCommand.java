@@ -118,7 +118,8 @@ final class HarnessBenchCommand implements Callable<Integer> {
             /* finalReads= */ Generators.nothing(),
             /* nextAttempt= */ read -> read,
             /* hasUniqueValues= */ false,
-            /* countMin= */ 0),
+            /* countMin= */ 0,
+            /* changesMin= */ 0),
         new RunPlan.Clients(
             CONCURRENCY,
             /* pipelineDepth= */ 1,

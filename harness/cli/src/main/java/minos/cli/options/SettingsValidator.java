@@ -23,6 +23,7 @@ public final class SettingsValidator {
           WorkloadSettings.AVAILABILITY,
           WorkloadSettings.BALLAST,
           WorkloadSettings.MIN_OPERATIONS,
+          WorkloadSettings.MIN_CHANGES,
           WorkloadSettings.READS,
           PowerLossRule.SETTING,
           RunChecker.CHECKS_SETTING);
@@ -42,6 +43,7 @@ public final class SettingsValidator {
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
       int unusedCount = options.settings().minOperations();
+      int unusedChanges = options.settings().minChanges();
       int unusedFactor = options.settings().surge();
       OptionalInt unusedBytes = options.settings().ballastBytes();
       String unusedPromise = options.settings().reads();

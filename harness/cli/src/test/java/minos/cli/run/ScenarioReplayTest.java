@@ -140,14 +140,17 @@ class ScenarioReplayTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 0, fixed", "900000, 2, but min-operations is 900000"})
+  @CsvSource({
+    "min-operations=1000, 0, fixed",
+    "min-operations=900000, 2, but min-operations is 900000",
+    "min-changes=400, 0, fixed",
+    "min-changes=900000, 2, but min-changes is 900000"
+  })
   void passes_only_after_as_many_operations_as_its_failures_needed(
-      int needed, int exitCode, String text, @TempDir Path folder) throws Exception {
+      String minimum, int exitCode, String text, @TempDir Path folder) throws Exception {
     minos.run.Test slow =
         minos.run.Test.of(
-            OPTIONS
-                .withParsed(RunOptions.RATE, "50")
-                .withParsed(RunOptions.SET, "min-operations=" + needed));
+            OPTIONS.withParsed(RunOptions.RATE, "50").withParsed(RunOptions.SET, minimum));
     Path file = folder.resolve("bug.json");
     Files.writeString(file, Scenario.of(slow, 10, 10, Optional.empty()).toJson());
 

@@ -79,7 +79,9 @@ final class LoadLength {
     boolean needsMore =
         nemesis.needsMoreLoad(plannedNanos, overtimeNanos)
             || (overtimeNanos < BASE_OVERTIME_NANOS && needsMoreWrites())
-            || recorder.startedOpCount() < plan.operations().countMin();
+            || recorder.startedOpCount() < plan.operations().countMin()
+            || (plan.operations().script().isEmpty()
+                && ackedWrites() < plan.operations().changesMin());
     return overtimeNanos >= overtimeMaxNanos() || !needsMore;
   }
 
@@ -116,11 +118,16 @@ final class LoadLength {
 
   /** False if no write succeeded at all, since more time would not help. */
   private boolean needsMoreWrites() {
-    long ackedWrites =
-        recorder.successesByNode().values().stream().mapToLong(Coverage.Successes::changes).sum();
+    long ackedWrites = ackedWrites();
     return plan.faults().isDense()
         && plan.loadDuration().compareTo(EXTENDABLE_RUN_MIN) >= 0
         && ackedWrites > 0
         && ackedWrites < Coverage.ACKED_WRITES_MIN;
+  }
+
+  private long ackedWrites() {
+    return recorder.successesByNode().values().stream()
+        .mapToLong(Coverage.Successes::changes)
+        .sum();
   }
 }

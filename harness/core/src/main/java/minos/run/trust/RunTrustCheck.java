@@ -25,6 +25,7 @@ import minos.outcome.stack.ErrorReport;
 import minos.run.OperationEffect;
 import minos.run.RunResult;
 import minos.run.Test;
+import minos.run.WorkloadSettings;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -127,14 +128,23 @@ public final class RunTrustCheck {
 
   /** A doubt if even a longer load did not get as far as the test demands. */
   public static List<Doubt> shortLoadDoubts(RunResult result, Test test) {
-    long needed = test.clients().settings().minOperations();
+    WorkloadSettings settings = test.clients().settings();
     long begun = result.totalCounts().invoked() - result.recovery().reads().succeeded();
-    if (begun >= needed || loadEndNanos(result) <= test.time().toNanos() || result.stopped()) {
+    long changes = result.operations().coverage().total().changes();
+    String why;
+    if (result.stopped()) {
+      return List.of();
+    } else if (begun < settings.minOperations() && loadEndNanos(result) > test.time().toNanos()) {
+      why =
+          "The load had only %d operations after %s, but min-operations is %d; raise the time, since the store is too slow for it."
+              .formatted(begun, formatSeconds(loadEndNanos(result)), settings.minOperations());
+    } else if (changes < settings.minChanges()) {
+      why =
+          "The store acknowledged only %d changes, but min-changes is %d, so it may not have reached the bug; if it is right to refuse them, lower min-changes."
+              .formatted(changes, settings.minChanges());
+    } else {
       return List.of();
     }
-    String why =
-        "The load had only %d operations after %s, but min-operations is %d; raise the time, since the store is too slow for it."
-            .formatted(begun, formatSeconds(loadEndNanos(result)), needed);
     return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, List.of(why));
   }
 
