@@ -48,6 +48,9 @@ final class BallastLedger {
     private final Optional<BallastValue> value; // empty for a delete
     private BallastCall call = IN_FLIGHT;
 
+    /** The read that first showed that this change, of unknown outcome, has taken effect. */
+    private Optional<BallastCall> shownBy = Optional.empty();
+
     private Change(Key key, Optional<BallastValue> value) {
       this.key = key;
       this.value = value;
@@ -61,6 +64,14 @@ final class BallastLedger {
 
     BallastCall call() {
       return call;
+    }
+
+    Key key() {
+      return key;
+    }
+
+    Optional<BallastCall> shownBy() {
+      return shownBy;
     }
 
     private void complete(BallastCall finishedCall) {
@@ -183,11 +194,27 @@ final class BallastLedger {
     return recent;
   }
 
+  /**
+   * Notes a correct read of a linearizable store. If it shows a change of unknown outcome, later
+   * reads must show that, too.
+   */
+  void noteRead(Key key, @Nullable Object readValue, BallastCall read) {
+    Change unknown = key.pending;
+    if (unknown != null && unknown.shownBy.isEmpty() && !matchesAcknowledged(key, readValue)) {
+      unknown.shownBy = Optional.of(read);
+    }
+  }
+
   /** Checks a read against the key's possible values; empty if it matches. */
   Optional<BallastViolation> check(Key key, @Nullable Object readValue, BallastCall read) {
     Change lastAcknowledged = key.lastAcked;
-    if (isPossibleValue(key, readValue)) {
+    if (key.pending != null && key.pending.matchesRead(readValue)) {
       return Optional.empty();
+    }
+    if (matchesAcknowledged(key, readValue)) {
+      return Optional.ofNullable(key.pending)
+          .filter(it -> it.shownBy.filter(by -> by.endNanos() < read.startNanos()).isPresent())
+          .map(it -> undone(it, readValue, read));
     }
     key.hadWrongRead = true;
     Optional<Change> sourceWrite = sourceWrite(key, readValue);
@@ -212,10 +239,7 @@ final class BallastLedger {
     if (lastAcknowledged != null) {
       reportedOperations.add(lastAcknowledged.toReportedOperation());
     }
-    reportedOperations.add(
-        new BackgroundResults.BallastOperation(
-            read.endNanos(),
-            "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
+    reportedOperations.add(reportedRead(read, BallastValue.describe(readValue)));
     Rule rule = violatedRule(sourceWrite, readValue);
     // Unlike the history, ballast keeps no later reads that could tell a loss from a stale read.
     String evidence =
@@ -236,10 +260,38 @@ final class BallastLedger {
             /* repetitions= */ List.of()));
   }
 
-  private static boolean isPossibleValue(Key key, @Nullable Object readValue) {
-    boolean matchesAcknowledged =
-        key.lastAcked == null ? readValue == null : key.lastAcked.matchesRead(readValue);
-    return matchesAcknowledged || (key.pending != null && key.pending.matchesRead(readValue));
+  private static boolean matchesAcknowledged(Key key, @Nullable Object readValue) {
+    return key.lastAcked == null ? readValue == null : key.lastAcked.matchesRead(readValue);
+  }
+
+  private static BallastViolation undone(
+      Change change, @Nullable Object readValue, BallastCall read) {
+    BallastCall earlier = change.shownBy.orElseThrow();
+    String shown = BallastValue.describe(change.request().value());
+    String later = BallastValue.describe(readValue);
+    return new BallastViolation(
+        Rule.UNDONE,
+        change.key.number,
+        Stream.concat(Stream.ofNullable(change.key.lastAcked), Stream.of(change)).toList(),
+        read,
+        BallastValue.abbreviate(readValue),
+        String.format(
+            Locale.ROOT,
+            "at %.1f s, %s returned %s; %s had returned %s at %.1f s, from a later change of"
+                + " unknown outcome.",
+            read.endNanos() / 1e9,
+            read.node(),
+            later,
+            earlier.node(),
+            shown,
+            earlier.endNanos() / 1e9),
+        List.of(reportedRead(earlier, shown), reportedRead(read, later)),
+        /* repetitions= */ List.of());
+  }
+
+  private static BackgroundResults.BallastOperation reportedRead(BallastCall read, String value) {
+    return new BackgroundResults.BallastOperation(
+        read.endNanos(), "read of ballast at " + read.node() + ": " + value);
   }
 
   private static Rule violatedRule(Optional<Change> sourceWrite, @Nullable Object readValue) {

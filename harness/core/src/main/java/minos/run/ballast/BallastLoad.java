@@ -56,6 +56,8 @@ public final class BallastLoad implements AutoCloseable {
   private final List<BallastViolation> violations = new ArrayList<>();
   private final Deque<BallastLedger.Key> keysToRead = new ArrayDeque<>();
   private List<BallastLedger.Key> keysAtDiskError = List.of();
+  private Optional<BallastLedger.Change> lastUnknown = Optional.empty();
+  private boolean awaitsFailedChange;
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
   private Seed seed;
@@ -167,10 +169,29 @@ public final class BallastLoad implements AutoCloseable {
    */
   public void onDiskError() {
     keysAtDiskError = ledger.keepRecent();
+    // The answer to the change that the error has hit may have come already.
+    lastUnknown.ifPresent(this::readAtOnce);
+    awaitsFailedChange = true;
+  }
+
+  /** A change that met an error of the disk may stay in the server's memory alone. */
+  private void readAtOnce(BallastLedger.Change change) {
+    keysToRead.addFirst(change.key());
+    readers.values().forEach(Reader::startBurst);
+  }
+
+  private void onUnknown(BallastLedger.Change change) {
+    lastUnknown = Optional.of(change);
+    if (awaitsFailedChange) {
+      awaitsFailedChange = false;
+      readAtOnce(change);
+    }
   }
 
   /** Starts a burst of reads at every node, since some nodes have just come back. */
   public void onHealed() {
+    awaitsFailedChange = false;
+    lastUnknown = Optional.empty();
     keysToRead.addAll(keysAtDiskError);
     keysAtDiskError = List.of();
     readers.values().forEach(Reader::startBurst);
@@ -218,6 +239,8 @@ public final class BallastLoad implements AutoCloseable {
           boolean isAcknowledged = completion.type() == Op.Type.OK;
           if (isAcknowledged) {
             recordAcknowledged(request.value());
+          } else if (completion.type() == Op.Type.INFO) {
+            onUnknown(change);
           }
           onDone.accept(isAcknowledged);
         });
@@ -280,18 +303,24 @@ public final class BallastLoad implements AutoCloseable {
             key.endRead();
             boolean isOk = completion.type() == Op.Type.OK;
             if (isOk && !isStopped) {
-              ledger
-                  .check(
-                      key,
-                      completion.value(),
-                      BallastCall.of(node, startNanos, elapsedNanos(), completion))
-                  .filter(wrong -> context.plan().forbidsStaleReads() || !wrong.isStaleValue())
-                  .ifPresent(violations::add);
+              check(
+                  key,
+                  completion.value(),
+                  BallastCall.of(node, startNanos, elapsedNanos(), completion));
               burstReadsLeft--;
             }
             boolean continuesBurst = isOk && burstReadsLeft > 0;
             pauseTimer = context.time().after(continuesBurst ? 0 : READ_PAUSE_NANOS, this::read);
           });
+    }
+  }
+
+  private void check(BallastLedger.Key key, @Nullable Object value, BallastCall read) {
+    Optional<BallastViolation> violation = ledger.check(key, value, read);
+    boolean isLinearizable = context.plan().forbidsStaleReads();
+    violation.filter(it -> isLinearizable || !it.isStaleValue()).ifPresent(violations::add);
+    if (violation.isEmpty() && isLinearizable) {
+      ledger.noteRead(key, value, read);
     }
   }
 

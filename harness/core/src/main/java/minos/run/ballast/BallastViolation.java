@@ -49,6 +49,9 @@ record BallastViolation(
         "lost write",
         "The last change was acknowledged before the read began, and no later change explains the"
             + " result."),
+    UNDONE(
+        "lost write",
+        "An earlier read had shown the last change, and no later change explains the result."),
     REFUSED("dirty read", "Only one write had this value, and the store has refused it."),
     DAMAGED(Symptoms.DAMAGED_VALUE, "No write to this key had this value.");
 
@@ -63,7 +66,7 @@ record BallastViolation(
 
   /** Whether a store that allows stale reads may return this result. */
   boolean isStaleValue() {
-    return rule == Rule.LOST;
+    return rule == Rule.LOST || rule == Rule.UNDONE;
   }
 
   /**
@@ -93,6 +96,7 @@ record BallastViolation(
 
   Verdict verdict() {
     List<Operation> operations = new ArrayList<>();
+    Invocation readRequest = new Invocation("read", key, /* value= */ null);
     for (BallastLedger.Change change : changes) {
       Invocation sent = change.request();
       Invocation abbreviated = new Invocation(sent.f(), key, BallastValue.abbreviate(sent.value()));
@@ -101,8 +105,13 @@ record BallastViolation(
               .call()
               .toOperation(
                   nextIndex(operations), WRITER_PROCESS, abbreviated, abbreviated.value()));
+      change
+          .shownBy()
+          .map(it ->
+              it.toOperation(
+                  nextIndex(operations), READER_PROCESS, readRequest, abbreviated.value()))
+          .ifPresent(operations::add);
     }
-    Invocation readRequest = new Invocation("read", key, /* value= */ null);
     Operation refused =
         read.toOperation(nextIndex(operations), READER_PROCESS, readRequest, readValue);
     operations.add(refused);

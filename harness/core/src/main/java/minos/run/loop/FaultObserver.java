@@ -101,6 +101,9 @@ final class FaultObserver {
           outcome == Op.Type.INFO
               ? effect.mayWrite()
               : OperationEffect.isUnconditionalWrite(invocation.f());
+      if (outcome == Op.Type.INFO && effect.mayWrite()) {
+        overwriteGuard.onUnknownWrite(invocation, nanos);
+      }
       if (isFailedWrite) {
         events.add(new StoreEvent(StoreEvent.Kind.FAILED_WRITE, node), nanos);
       }

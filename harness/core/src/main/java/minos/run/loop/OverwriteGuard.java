@@ -15,10 +15,16 @@ import org.jspecify.annotations.Nullable;
  * earlier than it serves reads. Clients would then overwrite every register before anyone has read
  * it. So once healing starts, writes to the last written register become reads, until a read
  * succeeds.
+ *
+ * <p>A write that an error of the disk has hit may stay in the server's memory alone. Its register
+ * is read at once, and then guarded likewise.
  */
 final class OverwriteGuard {
   /** Operations that replace the state of an object unconditionally. */
   private static final Set<String> OVERWRITES = Set.of("write", "put", "delete");
+
+  /** A client may get the answer to its write before the error counts as injected. */
+  private static final long EARLY_ANSWER_NANOS = 100_000_000;
 
   private final long limitNanos;
 
@@ -27,6 +33,18 @@ final class OverwriteGuard {
 
   private @Nullable Object lastChangedKey;
   private @Nullable Object guardedKey;
+  private @Nullable Invocation lastRead;
+
+  /** The key of the last write whose outcome is unknown, and when that write ended. */
+  private @Nullable Object lastUnknownKey;
+
+  private long lastUnknownNanos;
+  private boolean awaitsFailedWrite;
+
+  /** The key of the write that an error of the disk has hit. */
+  private @Nullable Object failedKey;
+
+  private boolean isFailedKeyUnread;
 
   /** When the healing ended; {@code Long.MAX_VALUE} while it is in progress. */
   private long healedAtNanos;
@@ -40,7 +58,30 @@ final class OverwriteGuard {
     this.limitNanos = limitNanos;
   }
 
+  void onDiskError(long nanos) {
+    awaitsFailedWrite = true;
+    if (lastUnknownKey != null && nanos - lastUnknownNanos <= EARLY_ANSWER_NANOS) {
+      guardFailedWrite();
+    }
+  }
+
+  void onUnknownWrite(Op invocation, long nanos) {
+    lastUnknownKey = invocation.key();
+    lastUnknownNanos = nanos;
+    if (awaitsFailedWrite) {
+      guardFailedWrite();
+    }
+  }
+
+  private void guardFailedWrite() {
+    awaitsFailedWrite = false;
+    failedKey = lastUnknownKey;
+    isFailedKeyUnread = true;
+    healedAtNanos = Long.MAX_VALUE;
+  }
+
   void onHealStart() {
+    awaitsFailedWrite = false;
     if (guardedKey == null) {
       guardedKey = lastChangedKey;
     }
@@ -60,25 +101,36 @@ final class OverwriteGuard {
     if (effect.mayWrite()) {
       lastChangedKey = key;
     } else {
-      readByKey.computeIfAbsent(
-          key, any -> NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(invocation)));
+      lastRead =
+          readByKey.computeIfAbsent(
+              key, any -> NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(invocation)));
     }
     boolean beganAfterHealing = invocation.time() >= healedAtNanos;
     if (effect.reads() && key.equals(guardedKey) && beganAfterHealing) {
       guardedKey = null;
     }
+    if (effect.reads() && key.equals(failedKey) && beganAfterHealing) {
+      failedKey = null;
+    }
   }
 
-  /** Turns a write of the guarded key into a read; other operations are unchanged. */
+  /** Turns a write of a guarded key into a read; other operations are unchanged. */
   Invocation rewrite(Invocation next, long nanos) {
+    // Subtract the limit, since adding it to Long.MAX_VALUE would overflow.
+    if (nanos - limitNanos > healedAtNanos) {
+      guardedKey = null;
+      failedKey = null;
+    }
+    Invocation read = lastRead;
+    if (failedKey != null && read != null) {
+      boolean overwrites = failedKey.equals(next.key()) && OVERWRITES.contains(next.f());
+      if (overwrites || (isFailedKeyUnread && next.f().equals(read.f()))) {
+        isFailedKeyUnread = false;
+        return new Invocation(read.f(), failedKey, read.value(), read.extra());
+      }
+    }
     Object key = guardedKey;
     if (key == null) {
-      return next;
-    }
-    // Subtract the limit, since adding it to Long.MAX_VALUE would overflow.
-    boolean hasGuardExpired = nanos - limitNanos > healedAtNanos;
-    if (hasGuardExpired) {
-      guardedKey = null;
       return next;
     }
     boolean overwritesGuardedKey = key.equals(next.key()) && OVERWRITES.contains(next.f());

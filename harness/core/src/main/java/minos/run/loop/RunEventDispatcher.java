@@ -121,6 +121,7 @@ final class RunEventDispatcher {
     ballast.ifPresent(load -> reportCutOffLeader(faults, load));
     if (!faults.isEmpty() && isActiveDiskError(faults.getLast())) {
       ballast.ifPresent(BallastLoad::onDiskError);
+      recorder.observer().overwriteGuard().onDiskError(recorder.nanosSinceStart());
     }
     if (reactsToStore) {
       situations.onFaultsChanged(faults, recorder.nanosSinceStart());
