@@ -86,7 +86,10 @@ final class CheckPhase {
     CheckedHistory checked = checkHistory(folder, loadResult.liveChecker());
     NodeLogs logs = NodeLogs.of(folder, loadResult.info(), checked.history());
     LogLineCheck logLineCheck =
-        new LogLineCheck(request.system().profile().logLineRules(), loadResult.faults());
+        new LogLineCheck(
+            request.system().profile().logLineRules(),
+            loadResult.faults(),
+            request.test().deployment().world());
     AntithesisAssertions assertions = new AntithesisAssertions(logLineCheck::isExcusedByFault);
     Outcome outcome =
         checkRepeatability(logLineCheck.addTo(loadResult.outcome(), logs), checked.history());

@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.LogLineRules;
+import minos.cluster.World;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
+import minos.fault.FaultType;
 import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
@@ -30,13 +32,17 @@ import minos.text.KeywordFilter;
  * Checks that the server logs contain all required lines and no forbidden line.
  *
  * @param faults the run's faults, some of which excuse a forbidden line
+ * @param world where the servers ran
  */
-record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
+record LogLineCheck(LogLineRules rules, List<FaultRecord> faults, World world) {
   private static final String NAME = LogLineRules.CHECK_NAME;
   private static final int FINDINGS_MAX = 10;
 
   /** How late Minos may notice a line that has no timestamp. */
   private static final long LOG_DELAY_NANOS = 500_000_000;
+
+  /** How long a busy machine may take from the end of a disk to the proven end of its server. */
+  private static final long POWER_LOSS_NANOS = 3_000_000_000L;
 
   /**
    * The most lines that get a signature, the key that groups lines about the same error. Computing
@@ -170,7 +176,19 @@ record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
     return faults.stream()
         .filter(
             fault -> fault.nodes().contains(line.node()) && fault.requestedNanos() <= line.nanos())
-        .anyMatch(fault -> mayCausePanicAt(fault, line.nanos()));
+        .anyMatch(fault -> mayCausePanicAt(fault, line.nanos()) || hasOutlivedDisk(fault, line));
+  }
+
+  /** In a container or over ssh, a power loss ends the disk first, and its calls then get EIO. */
+  private boolean hasOutlivedDisk(FaultRecord record, NodeLogs.Line line) {
+    Long endNanos = record.injectedNanos();
+    FaultType type = record.fault().type();
+    return !world.hasVirtualTime()
+        && !world.relaysMessages()
+        && (type.losesPowerImmediately() || type == BuiltInFaultType.POWER_LOSS_AT_CALL)
+        && endNanos != null
+        && line.nanos() >= endNanos - POWER_LOSS_NANOS
+        && line.nanos() <= endNanos + LOG_DELAY_NANOS;
   }
 
   /** Threads often fail while their server shuts down around them. */

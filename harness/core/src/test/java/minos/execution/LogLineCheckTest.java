@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.cluster.LogLineRules;
+import minos.cluster.World;
 import minos.history.History;
 import minos.outcome.Outcome;
 import minos.results.RunFolder;
@@ -30,7 +31,8 @@ class LogLineCheckTest {
       new LogLineCheck(
           new LogLineRules(
               List.of(), List.of(Pattern.compile("panic")), List.of(Pattern.compile("snapshot"))),
-          List.of());
+          List.of(),
+          World.PROCESS);
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({

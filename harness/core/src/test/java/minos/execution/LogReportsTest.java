@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import minos.cluster.LogLineRules;
+import minos.cluster.World;
 import minos.outcome.Finding;
 import minos.outcome.RunCheck;
 import minos.outcome.stack.ErrorReport;
@@ -148,7 +149,8 @@ class LogReportsTest {
     LogLineCheck check =
         new LogLineCheck(
             new LogLineRules(List.of(), List.of(Pattern.compile("Traceback")), List.of()),
-            List.of());
+            List.of(),
+            World.PROCESS);
     assertEquals(
         List.of("ZeroDivisionError, in apply", "IndexError, in apply"),
         check.findings(lines(pythonDeath("ZeroDivisionError") + pythonDeath("IndexError"))).stream()
