@@ -3,7 +3,6 @@ package minos.shrink;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import minos.cluster.Mishap;
 import minos.fault.schedule.FaultScript;
 import minos.history.History;
@@ -70,13 +69,13 @@ public record FailedRun<R>(
         : begun;
   }
 
-  /** The effects of the changes that were acknowledged when the run failed. */
-  Stream<OperationEffect> changesToFailure() {
+  /** How many changes were acknowledged when the run failed. */
+  long changesToFailure() {
     long untilNanos = loadNanosToFailure();
     return history.operations().stream()
         .filter(it -> it.isOk() && it.completion().orElseThrow().time() <= untilNanos)
-        .map(it -> OperationEffect.of(it.f(), it.argument()))
-        .filter(OperationEffect::mayWrite);
+        .filter(it -> OperationEffect.of(it.f(), it.argument()).mayWrite())
+        .count();
   }
 
   long loadNanosToFailure() {

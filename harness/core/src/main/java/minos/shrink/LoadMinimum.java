@@ -35,16 +35,7 @@ public final class LoadMinimum {
 
   private static long changesNeeded(Test scenario, List<? extends FailedRun<?>> failures) {
     boolean hasFaults = failures.stream().anyMatch(it -> !it.schedule().faults().isEmpty());
-    if (scenario.clients().ops().isPresent()) {
-      // A fix may rightly refuse a compare-and-set, or a write during a fault.
-      return hasFaults
-          ? 0
-          : failures.stream()
-              .mapToLong(it -> it.changesToFailure().filter(change -> !change.reads()).count())
-              .min()
-              .orElseThrow();
-    }
-    double changes = mean(failures, it -> it.changesToFailure().count());
+    double changes = mean(failures, FailedRun::changesToFailure);
     // A race needs two changes at once, so half of them make it four times as rare. Without faults
     // there is no reason to refuse any, and a run must have about as many as a whole one had.
     double failuresPerRun =

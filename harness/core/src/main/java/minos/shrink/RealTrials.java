@@ -74,7 +74,7 @@ public final class RealTrials<R> implements Trials {
    *
    * @param repeated a failed run of the scenario: the smallest, or one with a generated load
    * @param failures the repeats that have failed
-   * @param load empty if the scenario repeats recorded operations, or is the original test
+   * @param load empty if no load has failed, or the scenario is the original test
    */
   public record Result<R>(
       FailedRun<R> smallest,
@@ -314,50 +314,24 @@ public final class RealTrials<R> implements Trials {
     if (schedule.generatedLoadDuration().isPresent()) {
       return measureUnderLoad(schedule);
     }
-    Optional<Load> betterLoad = betterLoad();
-    if (betterLoad.isEmpty() || !isRaceOfClients()) {
-      CandidateBatches<R>.Batch batch =
-          repeat(
-              schedule,
-              RESULT_REPEATS,
-              it -> betterLoad.isPresent() && it.passedRuns > 0,
-              /* reserveNanos= */ 0);
-      if (betterLoad.isEmpty() || batch.passedRuns == 0 || runner.isOver()) {
-        return new Result<>(
-            smallest, smallest, batch.startedRuns, batch.failedRuns(), Optional.empty());
-      }
-    }
-    beforeRepeats.run();
-    meanNanosToFailure = betterLoad.get().meanNanosToFailure();
-    return measureUnderLoad(betterLoad.get().rounds());
+    Load load = loadForRecordedOperations();
+    meanNanosToFailure = load.meanNanosToFailure();
+    return measureUnderLoad(load.rounds());
   }
 
   /**
-   * The same few operations win a race only now and then, and never in a build with another speed,
-   * which would then count as fixed.
+   * A few recorded operations are good to read, but no test of a fix: another speed, a refused read
+   * or half a fix lets them pass with the bug still there.
    */
-  private boolean isRaceOfClients() {
-    RunSchedule schedule = smallest.schedule();
-    return !keepsOperations
-        && schedule.generatedLoadDuration().isEmpty()
-        && schedule.activeClients().size() > 1;
-  }
-
-  /**
-   * A load to take the place of recorded operations, if the budget suffices to measure it. A race
-   * gets one in any case: a scenario that confirms no fix is better than one that confirms a false
-   * one.
-   */
-  private Optional<Load> betterLoad() {
-    RunSchedule original = recorded.schedule();
+  private Load loadForRecordedOperations() {
     long nanos = recorded.failedAtNanos();
-    boolean isQuick =
-        RESULT_MTTF_FACTOR * nanos <= LOAD_MAX.toNanos()
-            || 2 * RESULT_REPEATS * nanos <= runner.budgetNanos();
-    return smallestLoad.or(() ->
-        Optional.of(original.truncatedAt(nanos).asRounds(original.clientCount(), Duration.ZERO))
-            .filter(any -> isQuick || isRaceOfClients())
-            .map(rounds -> new Load(rounds, nanos)));
+    // A new load has other messages than those that the smallest run loses.
+    RunSchedule faults =
+        smallest.schedule().messageFaults().orElse(List.of()).isEmpty()
+            ? smallest.schedule()
+            : recorded.schedule().truncatedAt(nanos);
+    return smallestLoad.orElseGet(
+        () -> new Load(faults.asRounds(recorded.schedule().clientCount(), Duration.ZERO), nanos));
   }
 
   /**
@@ -409,7 +383,10 @@ public final class RealTrials<R> implements Trials {
 
   /** The time to reserve for {@link #measureResult}; from a tenth to half of the whole time. */
   private long reservedNanos() {
-    long loadNanos = isRaceOfClients() ? betterLoad().map(Load::meanNanosToFailure).orElse(0L) : 0;
+    long loadNanos =
+        smallest.schedule().generatedLoadDuration().isPresent()
+            ? 0
+            : loadForRecordedOperations().meanNanosToFailure();
     return search.found().isPresent()
         ? Math.clamp(
             RESULT_REPEATS * (runs.amortizedFailedRunNanos() + loadNanos),

@@ -25,17 +25,12 @@ class LoadMinimumTest {
     "process, false, 9, 18, 9",
     "process, false, 100, 18, 84",
     "process, false, 900, 18, 225",
-    "process, false, 0, 18, 9",
-    "process, true, 0, 18, 0",
     "sim, false, 100, 0, 0"
   })
   void follows_what_its_failures_needed(
-      String world, boolean hasFaults, int generatedSeconds, int operations, int changes) {
+      String world, boolean hasFaults, int seconds, int operations, int changes) {
     RunSchedule recorded = hasFaults ? WHOLE : WHOLE.withFaults(List.of());
-    RunSchedule schedule =
-        generatedSeconds == 0
-            ? recorded
-            : recorded.withGeneratedLoad(Duration.ofSeconds(generatedSeconds));
+    RunSchedule schedule = recorded.withGeneratedLoad(Duration.ofSeconds(seconds));
     Test scenario =
         schedule.toTest(Test.of(RunDescription.parse(Map.of("in", world, "seed", "1"))));
 

@@ -103,6 +103,10 @@ final class MadeUpRuns {
         && it.ops().stream().anyMatch(MadeUpRuns::isTheRead);
   }
 
+  static boolean isLoadOrStale(RunSchedule it) {
+    return it.generatedLoadDuration().isPresent() || isStale(it);
+  }
+
   private static boolean isTheWrite(Op op) {
     return Long.valueOf(17).equals(op.value());
   }

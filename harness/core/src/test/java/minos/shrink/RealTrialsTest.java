@@ -46,7 +46,7 @@ class RealTrialsTest {
 
   @Test
   void begins_with_the_contradiction_alone_and_stops_when_nothing_smaller_fails() {
-    RealTrials.Result<String> result = madeUp.shrink(LONG, MadeUpRuns::isStale);
+    RealTrials.Result<String> result = madeUp.shrink(LONG, MadeUpRuns::isLoadOrStale);
 
     RunSchedule least = result.smallest().schedule();
     assertEquals(2, least.operationCount());
@@ -118,7 +118,6 @@ class RealTrialsTest {
 
     assertTrue(lucky.get() > 0, madeUp.lines::toString);
     assertEquals(7, result.smallest().schedule().operationCount());
-    assertEquals(10, result.failedRepeats());
   }
 
   @Test

@@ -64,7 +64,9 @@ class RepeatedFailureTest {
         madeUp.shrinkWith(
             LONG,
             it ->
-                runs.incrementAndGet() % 2 == 0 ? cutOff : new Immediate(it, MadeUpRuns::isStale));
+                runs.incrementAndGet() % 2 == 0
+                    ? cutOff
+                    : new Immediate(it, MadeUpRuns::isLoadOrStale));
 
     assertEquals(10, result.repeats());
     assertEquals(5, result.failedRepeats());
@@ -153,23 +155,6 @@ class RepeatedFailureTest {
   }
 
   @Test
-  void takes_the_original_load_for_the_scenario_if_the_few_operations_of_a_race_also_pass() {
-    RunSchedule quick = WHOLE.withFaults(List.of()).mapTimes(nanos -> nanos / 10);
-    AtomicInteger races = new AtomicInteger();
-    Predicate<RunSchedule> fails =
-        it ->
-            it.generatedLoadDuration().isPresent()
-                || (isStale(it) && races.incrementAndGet() % 3 > 0);
-
-    RealTrials.Result<String> result =
-        madeUp.shrinkWith(LONG, quick, true, schedule -> new Immediate(schedule, fails));
-
-    assertEquals(2, result.smallest().schedule().operationCount());
-    assertEquals(6, result.repeated().schedule().clientCount());
-    assertEquals(10, result.failedRepeats());
-  }
-
-  @Test
   void returns_to_the_load_that_failed_reliably_if_its_few_operations_also_pass() {
     AtomicInteger races = new AtomicInteger();
     RealTrials.Result<String> result =
@@ -189,19 +174,28 @@ class RepeatedFailureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 100})
-  void takes_a_load_for_a_race_of_two_clients_even_if_their_operations_always_fail(long rarity) {
-    RunSchedule race = WHOLE.withFaults(List.of()).mapTimes(nanos -> rarity * nanos / 10);
-    Predicate<RunSchedule> fails =
-        it ->
-            it.generatedLoadDuration().isPresent()
-                || (isStale(it) && it.activeClients().size() > 1);
-
+  @ValueSource(booleans = {false, true})
+  void takes_a_load_for_the_scenario_even_if_the_few_operations_always_fail(
+      boolean keepsOperations) {
     RealTrials.Result<String> result =
-        madeUp.shrinkWith(LONG, race, false, schedule -> new Immediate(schedule, fails));
+        madeUp.shrinkWith(
+            LONG,
+            WHOLE.withFaults(List.of()),
+            keepsOperations,
+            schedule -> new Immediate(schedule, MadeUpRuns::isLoadOrStale));
 
     assertEquals(2, result.smallest().schedule().operationCount());
     assertTrue(result.repeated().schedule().generatedLoadDuration().isPresent());
+    assertEquals(6, result.repeated().schedule().clientCount());
+    assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void claims_no_failure_for_recorded_operations_if_no_load_fails() {
+    RealTrials.Result<String> result = madeUp.shrink(LONG, MadeUpRuns::isStale);
+
+    assertEquals(2, result.repeated().schedule().operationCount());
+    assertEquals(0, result.failedRepeats());
   }
 
   /** A run that fails under a generated load, which happens to have the operations of WHOLE. */

@@ -140,7 +140,7 @@ public final class RunTrustCheck {
               .formatted(begun, formatSeconds(loadEndNanos(result)), settings.minOperations());
     } else if (changes < settings.minChanges()) {
       why =
-          "The store acknowledged only %d changes, but min-changes is %d, so it may not have reached the bug; if it is right to refuse them, lower min-changes."
+          "The store acknowledged too few changes to reach the bug: %d, but min-changes is %d; raise the time if it is right to refuse so many."
               .formatted(changes, settings.minChanges());
     } else {
       return List.of();
