@@ -198,7 +198,9 @@ final class ListCommand implements Callable<Integer> {
     settings.put(
         WorkloadSettings.MIN_OPERATIONS,
         "the load goes on past its time until it has so many operations (all workloads)");
-    settings.put(WorkloadSettings.MIN_CHANGES, "the same for acknowledged changes (all workloads)");
+    settings.put(
+        WorkloadSettings.MIN_CHANGES,
+        "the load goes on past its time until so many changes are acknowledged (all workloads)");
     settings.put(
         PowerLossRule.SETTING,
         "which unsynced writes plain processes can lose: linux (as on ext4 or XFS; default) or"
