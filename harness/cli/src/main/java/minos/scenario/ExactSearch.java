@@ -111,6 +111,7 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
         failed,
         MEASURED_SEEDS,
         /* rounds= */ 0,
+        /* roundsPerRun= */ 0,
         /* causes= */ List.of(),
         /* beside= */ List.of(),
         otherRuns);

@@ -193,6 +193,7 @@ public record RunShrinker(
               .with(
                   new Scenario.Measured(
                       smallest.rounds(),
+                      smallest.roundsPerRun(),
                       fingerprints(smallest.causes()),
                       fingerprints(smallest.beside())));
     } else {

@@ -20,6 +20,7 @@ interface ShrinkSearch {
    * @param run the run of the smallest schedule; empty if no smaller run has failed
    * @param repeated the test for the scenario, which was repeated to measure how often it fails
    * @param rounds the rounds of faults in those repeats; 0 if they were not counted
+   * @param roundsPerRun those of a run that passes; 0 if not known
    * @param causes the identities under which the bug has shown; none if runs found no causes
    * @param beside those of the accepted findings that runs had together with the bug
    * @param otherRuns a run for each other finding that appeared, by its title
@@ -31,6 +32,7 @@ interface ShrinkSearch {
       int failedRepeats,
       int repeats,
       int rounds,
+      int roundsPerRun,
       List<Signature> causes,
       List<Signature> beside,
       Map<String, FinishedRun> otherRuns) {}

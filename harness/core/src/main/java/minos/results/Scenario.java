@@ -16,7 +16,6 @@ import minos.run.RunDescription;
 import minos.run.RunOptions;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
-import minos.run.series.ConfidenceInterval;
 import minos.schema.StoredJsonFormat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,30 +37,17 @@ public record Scenario(
     Measured measured) {
   public static final String FILE = StoredJsonFormat.SCENARIO.fileName();
 
-  /** The accepted probability of wrongly confirming a fix. */
-  public static final double FALSE_CONFIRMATION_RISK = 0.01;
-
-  /** A replay gives up after so many passes. */
-  public static final int PASSES_MAX = 100;
-
-  private static final int PASSES_COUNTED_MAX = 10_000;
-
-  /**
-   * Some bugs show only in a new cluster, so the rounds of fewer runs do not count. A scenario that
-   * has failed less often than this needs more runs in proportion.
-   */
-  private static final int CLUSTERS_MIN = 4;
-
   /**
    * What shrinking has seen of the bug, as far as it could tell.
    *
    * @param rounds how many rounds of faults the runs had, up to their failure; 0 if only whole runs
    *     count
+   * @param roundsPerRun how many rounds of faults a run has that passes; 0 if not known
    * @param causes the fingerprints under which quarantines know the bug
    * @param beside those of the accepted findings that runs had together with the bug
    */
-  public record Measured(int rounds, List<String> causes, List<String> beside) {
-    public static final Measured NONE = new Measured(0, List.of(), List.of());
+  public record Measured(int rounds, int roundsPerRun, List<String> causes, List<String> beside) {
+    public static final Measured NONE = new Measured(0, 0, List.of(), List.of());
   }
 
   /** Creates a scenario with a description generated from its faults. */
@@ -83,47 +69,8 @@ public record Scenario(
     return new Scenario(description, test, failedRuns, runs, finding, newMeasured);
   }
 
-  /** The chance that these runs would pass if the bug were still there. */
-  public double chanceOfPassing(PassedReplays passed) {
-    double byRuns = chanceOfPassing(runs, passed.runs());
-    boolean hasEnoughClusters =
-        passed.runs() >= CLUSTERS_MIN && passed.runs() * failedRuns >= CLUSTERS_MIN * CLUSTERS_MIN;
-    return measured.rounds() >= runs && hasEnoughClusters
-        ? Math.min(byRuns, chanceOfPassing(measured.rounds(), passed.rounds()))
-        : byRuns;
-  }
-
-  /**
-   * By the lower bound of the rate. After one or two failures that bound is too high, so this also
-   * asks how likely all failures fell among the earlier trials by luck (Fisher's exact test).
-   */
-  private double chanceOfPassing(int trialsBefore, int passes) {
-    double byLuck = 1;
-    for (int failure = 0; failure < failedRuns; failure++) {
-      byLuck *= (double) (trialsBefore - failure) / (trialsBefore + passes - failure);
-    }
-    double lowRate = ConfidenceInterval.of(failedRuns, trialsBefore).low();
-    return Math.max(byLuck, Math.pow(1 - lowRate, passes));
-  }
-
-  /**
-   * How many runs must pass in all to confirm a fix, if they have as many rounds as those so far.
-   * {@link Long#MAX_VALUE} if the scenario has never failed.
-   */
-  public long passesNeeded(PassedReplays soFar) {
-    for (int passes = 1; failedRuns > 0 && passes < PASSES_COUNTED_MAX; passes++) {
-      int rounds = passes * soFar.rounds() / Math.max(1, soFar.runs());
-      if (chanceOfPassing(new PassedReplays(passes, rounds)) <= FALSE_CONFIRMATION_RISK) {
-        return passes;
-      }
-    }
-    return failedRuns > 0 ? PASSES_COUNTED_MAX : Long.MAX_VALUE;
-  }
-
-  /** Whether as many passes as a replay tries would confirm a fix. */
-  public boolean canConfirmFix() {
-    int usualRounds = runs == 0 ? 1 : Math.max(1, measured.rounds() / runs);
-    return passesNeeded(PassedReplays.ofRun(usualRounds)) <= PASSES_MAX;
+  public ConfirmationRule rule() {
+    return new ConfirmationRule(failedRuns, runs, measured.rounds());
   }
 
   /** Adds replays from before a fix to its rate. The failed ones count with its usual rounds. */
@@ -138,7 +85,7 @@ public record Scenario(
         failedRuns + failed,
         runs + failed + passed.runs(),
         finding,
-        new Measured(rounds, measured.causes(), measured.beside()));
+        new Measured(rounds, measured.roundsPerRun(), measured.causes(), measured.beside()));
   }
 
   /**
@@ -163,6 +110,9 @@ public record Scenario(
     finding.ifPresent(fingerprint -> root.put("finding", fingerprint));
     if (measured.rounds() > 0) {
       root.put("rounds", measured.rounds());
+    }
+    if (measured.roundsPerRun() > 0) {
+      root.put("roundsPerRun", measured.roundsPerRun());
     }
     measured.causes().forEach(fingerprint -> root.withArray("causes").add(fingerprint));
     measured.beside().forEach(fingerprint -> root.withArray("beside").add(fingerprint));
@@ -216,6 +166,7 @@ public record Scenario(
             Optional.ofNullable(root.path("finding").stringValue(null)),
             new Measured(
                 root.path("rounds").asInt(0),
+                root.path("roundsPerRun").asInt(0),
                 JsonTrees.strings(root.path("causes")),
                 JsonTrees.strings(root.path("beside")))));
   }

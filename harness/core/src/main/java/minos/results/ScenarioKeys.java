@@ -27,6 +27,7 @@ final class ScenarioKeys {
           "failed",
           "runs",
           "rounds",
+          "roundsPerRun",
           "test");
 
   /** JSON has no comments, so people use such keys. */

@@ -48,6 +48,23 @@ public final class RecordedSchedules {
         /* generatedLoadDuration= */ Optional.empty());
   }
 
+  /** A test of recorded operations with a new load in their place, and its faults as a round. */
+  public static Test underLoad(Test recorded) {
+    int clients = recorded.clients().concurrency();
+    return new RunSchedule(
+            recorded.clients().ops().orElseThrow().load(),
+            /* finalReads= */ List.of(),
+            recorded.faults().script().map(FaultScript::entries).orElse(List.of()),
+            recorded.deployment().nodes(),
+            recorded.deployment().firstNode(),
+            clients,
+            recorded.seed(),
+            /* messageFaults= */ Optional.empty(),
+            /* generatedLoadDuration= */ Optional.empty())
+        .asRounds(clients, recorded.time().plus(MeasuredLoad.MIN))
+        .toTest(recorded);
+  }
+
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
     List<Op> allInvocations = invocations(history, test.clients().concurrency());
     long loadEndNanos = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;

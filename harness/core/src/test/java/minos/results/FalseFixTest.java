@@ -34,8 +34,8 @@ class FalseFixTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
 
-  /** The chances that a round fails: in a new cluster, and later. */
-  private record Bug(double firstRound, double laterRounds) {}
+  /** The chances that a round fails: in the first rounds of a new cluster, and later. */
+  private record Bug(int firstRounds, double first, double later) {}
 
   @ParameterizedTest(name = "{0} measured runs, later rounds fail {1} times as often as the first")
   @CsvSource({
@@ -53,20 +53,28 @@ class FalseFixTest {
   })
   void is_called_fixed_in_at_most_one_of_a_hundred_tries(int measuredRuns, double laterFactor) {
     for (double chance : List.of(0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.7)) {
-      Bug bug = new Bug(chance, Math.min(1, laterFactor * chance));
-      int falseFixes = 0;
-      for (int tries = 0; tries < TRIES; tries++) {
-        falseFixes += isCalledFixed(measure(bug, measuredRuns), bug) ? 1 : 0;
-      }
-
-      assertTrue(falseFixes <= TRIES / 100, bug + ": " + falseFixes + " of " + TRIES);
+      assertSeldomCalledFixed(new Bug(1, chance, Math.min(1, laterFactor * chance)), measuredRuns);
     }
   }
 
-  /** The scenario, and the rounds of each of its replays. */
-  private record Shrunk(Scenario scenario, int roundsPerRun) {}
+  @ParameterizedTest(name = "{0} measured runs, no failure in the first {1} rounds")
+  @CsvSource({"4, 1", "4, 3", "10, 1", "10, 3", "10, 6"})
+  void is_found_by_short_runs_if_it_needs_an_older_cluster(int measuredRuns, int safeRounds) {
+    for (double chance : List.of(0.02, 0.1, 0.3, 0.5, 0.7, 1.0)) {
+      assertSeldomCalledFixed(new Bug(safeRounds, 0, chance), measuredRuns);
+    }
+  }
 
-  private Shrunk measure(Bug bug, int runs) {
+  private void assertSeldomCalledFixed(Bug bug, int measuredRuns) {
+    int falseFixes = 0;
+    for (int tries = 0; tries < TRIES; tries++) {
+      falseFixes += isCalledFixed(measure(bug, measuredRuns), bug) ? 1 : 0;
+    }
+
+    assertTrue(falseFixes <= TRIES / 100, bug + ": " + falseFixes + " of " + TRIES);
+  }
+
+  private Scenario measure(Bug bug, int runs) {
     List<Long> failureNanos = new ArrayList<>();
     int rounds = 0;
     for (int run = 0; run < runs; run++) {
@@ -79,21 +87,26 @@ class FalseFixTest {
         new MeasuredLoad(
             ROUND.multipliedBy(ROUNDS_PER_RUN), ROUND.toNanos(), failureNanos, runs - failed);
     var measured =
-        new Scenario.Measured(load.failsMostlyEarly() ? 0 : rounds, List.of(), List.of());
-    return new Shrunk(
-        new Scenario(List.of(), ANY_TEST, failed, runs, Optional.empty(), measured),
-        (int) load.sufficient().dividedBy(ROUND));
+        new Scenario.Measured(
+            load.failsMostlyEarly() ? 0 : rounds,
+            (int) load.sufficient().dividedBy(ROUND),
+            List.of(),
+            List.of());
+    return new Scenario(
+        List.of(), ANY_TEST.withTime(load.sufficient()), failed, runs, Optional.empty(), measured);
   }
 
-  private boolean isCalledFixed(Shrunk shrunk, Bug bug) {
+  private boolean isCalledFixed(Scenario scenario, Bug bug) {
+    ConfirmingRuns runs = ConfirmingRuns.shortest(scenario);
+    int rounds = (int) runs.time().dividedBy(ROUND);
     PassedReplays passed = PassedReplays.NONE;
-    while (shrunk.scenario().failedRuns() > 0 && passed.runs() < Scenario.PASSES_MAX) {
-      if (run(bug, shrunk.roundsPerRun()).isPresent()) {
+    while (scenario.failedRuns() > 0 && passed.runs() < ConfirmationRule.PASSES_MAX) {
+      if (run(bug, rounds).isPresent()) {
         return false;
       }
       // The last round may be cut short.
-      passed = passed.plus(PassedReplays.ofRun(shrunk.roundsPerRun() - 1));
-      if (shrunk.scenario().chanceOfPassing(passed) <= Scenario.FALSE_CONFIRMATION_RISK) {
+      passed = passed.plus(PassedReplays.ofRun(rounds - 1));
+      if (runs.rule().isConfirmedBy(passed)) {
         return true;
       }
     }
@@ -102,7 +115,7 @@ class FalseFixTest {
 
   private Optional<Integer> run(Bug bug, int rounds) {
     for (int round = 1; round <= rounds; round++) {
-      if (random.nextDouble() < (round == 1 ? bug.firstRound() : bug.laterRounds())) {
+      if (random.nextDouble() < (round <= bug.firstRounds() ? bug.first() : bug.later())) {
         return Optional.of(round);
       }
     }

@@ -13,6 +13,7 @@ import minos.cli.options.ResolvedRun;
 import minos.cli.options.ResultsOption;
 import minos.cli.options.RunOptionsMixin;
 import minos.cluster.World;
+import minos.results.ConfirmingRuns;
 import minos.results.FileAccessException;
 import minos.results.RunFolder;
 import minos.results.Scenario;
@@ -145,7 +146,10 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     World world = ReplayTests.requireAvailable(run.system(), run.options().get(RunOptions.WORLD));
     results.prepareFolder(console);
-    return new ScenarioReplay(console, scenario)
+    // A given number of runs measures the scenario's failure rate, which needs whole ones.
+    ConfirmingRuns runs =
+        requestedTimes == null ? ConfirmingRuns.shortest(scenario) : ConfirmingRuns.whole(scenario);
+    return new ScenarioReplay(console, scenario, runs)
         .run(
             run.toRequest(world, scenario.test().seed(), results.folder()),
             Optional.ofNullable(requestedTimes));

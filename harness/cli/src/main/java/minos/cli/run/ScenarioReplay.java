@@ -14,12 +14,15 @@ import minos.cli.ExitCode;
 import minos.execution.RunRequest;
 import minos.outcome.Finding;
 import minos.report.Paint;
+import minos.results.ConfirmationRule;
+import minos.results.ConfirmingRuns;
 import minos.results.Scenario;
 import minos.run.Test;
 import minos.run.WorkloadSettings;
 import minos.run.series.Footprint;
 import minos.scenario.AcceptedFindings;
 import minos.scenario.ScheduleSizeText;
+import minos.shrink.RecordedSchedules;
 import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
@@ -27,9 +30,11 @@ import minos.untested.NotTestedText;
  * Repeats a shrunk scenario often enough to decide whether its bug is fixed, and explains the
  * result.
  */
-record ScenarioReplay(Console console, Scenario scenario) {
+record ScenarioReplay(Console console, Scenario scenario, ConfirmingRuns confirming) {
   /** For a scenario that has never failed again, and so has no rate. */
   private static final int UNMEASURED_RUNS = 10;
+
+  private static final int RUNS_UNDER_LOAD = 4;
 
   /** Repeats the scenario, prints the result, and returns the exit code. */
   int run(RunRequest first, Optional<Integer> requestedRuns) throws Exception {
@@ -37,33 +42,62 @@ record ScenarioReplay(Console console, Scenario scenario) {
         soFar -> requestedRuns.orElseGet(() -> requiredRuns(soFar));
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
 
-    Test test = withAllRecordedOperations(first.test());
-    String workload = test.clients().workload();
+    Test test = withAllRecordedOperations(first.test()).withTime(confirming.time());
+    ReplayRuns.Tally tally = perform(first.with(test), passesNeeded, requestedRuns);
+    Validity validity = validity(tally, passesNeeded.applyAsInt(tally));
+    printResult(tally, test.clients().workload());
+    if (validity != Validity.VALID || !confirming.rule().isConfirmedBy(tally.passed)) {
+      return ExitCode.of(validity);
+    }
+    if (test.clients().ops().isPresent() && !test.isSimulated()) {
+      if (requestedRuns.isPresent()) {
+        console.say("recorded operations alone confirm no fix; replay without --times");
+        return ExitCode.VALID;
+      }
+      validity = tryUnderLoad(first);
+    }
+    if (validity == Validity.VALID) {
+      console.say("fixed");
+    }
+    return ExitCode.of(validity);
+  }
+
+  private Validity tryUnderLoad(RunRequest recorded) throws Exception {
+    console.say("recorded operations can pass with half a fix, so a load now takes their place");
+    ReplayRuns.Tally tally =
+        perform(
+            recorded.with(RecordedSchedules.underLoad(recorded.test())),
+            any -> RUNS_UNDER_LOAD,
+            /* requestedRuns= */ Optional.empty());
+    console.say(
+        "under load, %d of %d runs failed, and %d passed"
+            .formatted(tally.failures.size(), tally.runs(), tally.passed.runs()));
+    return validity(tally, RUNS_UNDER_LOAD);
+  }
+
+  private ReplayRuns.Tally perform(
+      RunRequest first,
+      ToIntFunction<ReplayRuns.Tally> passesNeeded,
+      Optional<Integer> requestedRuns)
+      throws Exception {
+    Test test = first.test();
     AcceptedFindings others =
         AcceptedFindings.of(first.system()).without(scenario.measured().causes());
     // Without its causes, a scenario of an earlier version knows its bug only by the symptom.
     Predicate<Finding> isAccepted =
         it ->
-            others.entryFor(it, workload).isPresent()
+            others.entryFor(it, test.clients().workload()).isPresent()
                 && !(scenario.measured().causes().isEmpty() && isRecordedFinding(it));
-    ReplayRuns.Tally tally =
-        ReplayRuns.perform(
-            console,
-            new ReplayRuns.Plan(
-                number -> first.with(test.withSeed(scenario.seedOfRun(number))),
-                Footprint.of(first.test(), first.system()),
-                passesNeeded,
-                soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
-                /* endsAtFailure= */ requestedRuns.isEmpty(),
-                isAccepted,
-                scenario.measured().beside()));
-    Validity validity = validity(tally, passesNeeded.applyAsInt(tally));
-    printResult(tally, workload);
-    if (validity == Validity.VALID
-        && scenario.chanceOfPassing(tally.passed) <= Scenario.FALSE_CONFIRMATION_RISK) {
-      console.say("fixed");
-    }
-    return ExitCode.of(validity);
+    return ReplayRuns.perform(
+        console,
+        new ReplayRuns.Plan(
+            number -> first.with(test.withSeed(scenario.seedOfRun(number))),
+            Footprint.of(test, first.system()),
+            passesNeeded,
+            soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
+            /* endsAtFailure= */ requestedRuns.isEmpty(),
+            isAccepted,
+            scenario.measured().beside()));
   }
 
   /** A scenario of an earlier version has no minimum, but its recorded operations tell one. */
@@ -120,7 +154,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
     if (scenario.failedRuns() == 0) {
       return UNMEASURED_RUNS;
     }
-    return (int) Math.min(scenario.passesNeeded(soFar.passed), Scenario.PASSES_MAX);
+    return (int) Math.min(confirming.passesNeeded(soFar.passed), ConfirmationRule.PASSES_MAX);
   }
 
   String summary(ReplayRuns.Tally tally) {
@@ -141,7 +175,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
       return counts + ": that says nothing about a fix" + unknownNote;
     }
     BigDecimal percentRoundedUp =
-        new BigDecimal(100 * scenario.chanceOfPassing(tally.passed))
+        new BigDecimal(100 * confirming.rule().chanceOfPassing(tally.passed))
             .round(new MathContext(1, RoundingMode.UP))
             .max(new BigDecimal("0.01"));
     return String.format(

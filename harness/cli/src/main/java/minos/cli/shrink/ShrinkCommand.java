@@ -220,7 +220,7 @@ public final class ShrinkCommand implements Callable<Integer> {
               .formatted(file));
       return;
     }
-    if (!scenario.canConfirmFix()) {
+    if (!scenario.rule().canConfirm()) {
       console.say(
           "It has failed too seldom for %s to confirm a fix; shrink with a larger --budget."
               .formatted(file));

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import minos.quarantine.Quarantine;
+import minos.results.ConfirmationRule;
 import minos.results.PassedReplays;
 import minos.results.Scenario;
 import minos.run.RunDescription;
@@ -130,7 +131,7 @@ public record TrackedFinding(
 
   /** By the same rule as {@code minos replay}. */
   private long replaysNeededAfter(PassedReplays passed) {
-    return replayedScenario().map(it -> it.passesNeeded(passed)).orElse(Long.MAX_VALUE)
+    return replayedScenario().map(it -> it.rule().passesNeeded(passed)).orElse(Long.MAX_VALUE)
         - passed.runs();
   }
 
@@ -151,7 +152,7 @@ public record TrackedFinding(
     long needed =
         areReplays
             ? count + replaysUntilGone()
-            : rate.passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK);
+            : rate.passesToRuleOut(ConfirmationRule.FALSE_CONFIRMATION_RISK);
     return Optional.of(new Passes(count, Math.max(count + 1L, needed), areReplays));
   }
 
@@ -214,7 +215,8 @@ public record TrackedFinding(
     int passedCaseRuns = Math.min(passesWithItsFaults, passedCaseCount());
     boolean passedInAllKeptNights =
         passedCaseRuns > 0 && passedNights.nights().size() == Night.NIGHTS_KEPT;
-    return passedCaseRuns >= caseFailureRate().passesToRuleOut(Scenario.FALSE_CONFIRMATION_RISK)
+    return passedCaseRuns
+            >= caseFailureRate().passesToRuleOut(ConfirmationRule.FALSE_CONFIRMATION_RISK)
         || passedInAllKeptNights;
   }
 

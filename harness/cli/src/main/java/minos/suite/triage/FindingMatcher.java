@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import minos.fault.FaultGroups;
 import minos.outcome.Finding;
 import minos.quarantine.Quarantine;
+import minos.results.ConfirmationRule;
 import minos.results.PassedReplays;
 import minos.results.Scenario;
 import minos.suite.CaseReport;
@@ -162,7 +163,8 @@ public final class FindingMatcher {
   public long passesLeft(SuiteCase testCase, PassedReplays soFar) {
     return replayedFinding(testCase)
         .filter(it -> it.isOpen() && it.isReproducible())
-        .map(it -> Math.min(it.replaysUntilGoneAfter(soFar), Scenario.PASSES_MAX - soFar.runs()))
+        .map(it ->
+            Math.min(it.replaysUntilGoneAfter(soFar), ConfirmationRule.PASSES_MAX - soFar.runs()))
         .orElse((long) testCase.validRunLimit() - soFar.runs());
   }
 

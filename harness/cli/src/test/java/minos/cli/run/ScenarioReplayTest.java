@@ -23,6 +23,7 @@ import minos.cluster.World;
 import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 import minos.history.Op;
+import minos.results.ConfirmingRuns;
 import minos.results.FileAccessException;
 import minos.results.PassedReplays;
 import minos.results.RunFolder;
@@ -64,11 +65,14 @@ class ScenarioReplayTest {
             3,
             4,
             Optional.empty(),
-            new Scenario.Measured(roundsBefore, List.of(), List.of()));
+            new Scenario.Measured(roundsBefore, 0, List.of(), List.of()));
     ReplayRuns.Tally first = tally(1, 0);
     first.passed = new PassedReplays(1, roundsNow);
 
-    assertEquals(runs, new ScenarioReplay(replay(0).console(), threeOfFour).requiredRuns(first));
+    assertEquals(
+        runs,
+        new ScenarioReplay(replay(0).console(), threeOfFour, ConfirmingRuns.whole(threeOfFour))
+            .requiredRuns(first));
   }
 
   @ParameterizedTest
@@ -176,7 +180,7 @@ class ScenarioReplayTest {
   @ParameterizedTest
   @CsvSource({"0, false", "1, false", "3, true"})
   void cannot_confirm_a_fix_after_too_few_failures(int failedOfTen, boolean canConfirm) {
-    assertEquals(canConfirm, scenario(failedOfTen).canConfirmFix());
+    assertEquals(canConfirm, scenario(failedOfTen).rule().canConfirm());
   }
 
   @Test
@@ -193,7 +197,9 @@ class ScenarioReplayTest {
   private static ScenarioReplay replay(int failedOfTen) {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     return new ScenarioReplay(
-        new Console(nowhere, nowhere, false, false, 100), scenario(failedOfTen));
+        new Console(nowhere, nowhere, false, false, 100),
+        scenario(failedOfTen),
+        ConfirmingRuns.whole(scenario(failedOfTen)));
   }
 
   private static Scenario scenario(int failedOfTen) {
@@ -220,7 +226,7 @@ class ScenarioReplayTest {
                 3,
                 4,
                 Optional.empty())
-            .with(new Scenario.Measured(9, List.of("ad1c7dca"), List.of("1e3ff2c1")));
+            .with(new Scenario.Measured(9, 7, List.of("ad1c7dca"), List.of("1e3ff2c1")));
 
     assertEquals(
         Optional.of(scenario),

@@ -80,7 +80,7 @@ class ConfirmedFixTest extends SchedulerFixture {
   private TrackedFinding nightWith(List<String> causes, List<String> beside, CaseRunResult each) {
     Scenario scenario =
         Scenario.of(FIXED.scenario().orElseThrow().test(), 3, 4, Optional.empty())
-            .with(new Scenario.Measured(5, causes, beside));
+            .with(new Scenario.Measured(5, 0, causes, beside));
     CaseReport first = failed(FIXED.withScenario(Optional.of(scenario)));
     memory = Triage.classify(memory, report(1, List.of(), first), Optional.empty()).memory();
     String fingerprint = FIXED.symptom().fingerprint();

@@ -1,0 +1,42 @@
+package minos.results;
+
+import java.time.Duration;
+
+/**
+ * The runs with which a replay tries to confirm a fix. A scenario lasts long enough for a single
+ * run to fail, but a fix needs several clusters anyway, and these share the rounds.
+ *
+ * @param time the load of each run
+ * @param expected what a run that passes should bring; none if that is not known
+ */
+public record ConfirmingRuns(Duration time, ConfirmationRule rule, PassedReplays expected) {
+  /** Less would save little beside the start of a cluster. */
+  private static final Duration TIME_MIN = Duration.ofSeconds(6);
+
+  /** Runs of the scenario as it was measured. */
+  public static ConfirmingRuns whole(Scenario scenario) {
+    return new ConfirmingRuns(scenario.test().time(), scenario.rule(), PassedReplays.NONE);
+  }
+
+  /** Runs for a share of the scenario's time, so that a user who raises that gets longer ones. */
+  public static ConfirmingRuns shortest(Scenario scenario) {
+    ConfirmationRule rule = scenario.rule();
+    int roundsPerRun = scenario.measured().roundsPerRun();
+    if (roundsPerRun <= 0 || !rule.countsRounds()) {
+      return whole(scenario);
+    }
+    Duration wholeTime = scenario.test().time();
+    int rounds = rule.roundsPerCluster();
+    // The last round is cut short, and does not count.
+    long seconds = Math.ceilDiv(wholeTime.toSeconds() * (rounds + 1), roundsPerRun);
+    Duration time = Duration.ofSeconds(Math.max(seconds, TIME_MIN.toSeconds()));
+    return time.compareTo(wholeTime) < 0
+        ? new ConfirmingRuns(time, rule.forShortRuns(), PassedReplays.ofRun(rounds))
+        : whole(scenario);
+  }
+
+  /** How many runs must pass in all. */
+  public long passesNeeded(PassedReplays soFar) {
+    return rule.passesNeeded(soFar.runs() == 0 ? expected : soFar);
+  }
+}

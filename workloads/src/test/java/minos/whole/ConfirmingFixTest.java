@@ -1,0 +1,123 @@
+package minos.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import minos.cli.EmbeddedCommandLine;
+import minos.fault.Fault;
+import minos.fault.schedule.FaultScript;
+import minos.history.Op;
+import minos.results.RunFolder;
+import minos.results.RunInfo;
+import minos.results.Scenario;
+import minos.run.OpScript;
+import minos.systems.InstalledInterpreter;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The replay that confirms a fix")
+@DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
+class ConfirmingFixTest {
+  private static final String STORE =
+      """
+      command: python3 forgetful.py {client} {number} {members...}
+      ports: [client]
+      member: http://127.0.0.1:{client}
+      read: {http: "GET http://{address}:{client}/{key}", absent: 404}
+      write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
+      promises: {faults: [partition, pause]}
+      """;
+
+  @TempDir private Path folder = Path.of(".");
+
+  @ParameterizedTest
+  @CsvSource({"'', 18", "--times=4, 40"})
+  void shares_the_rounds_among_its_clusters_unless_it_measures_a_rate(String option, int seconds)
+      throws Exception {
+    minos.run.Test test =
+        testOfRun("--in=sim --nodes=3 --rate=20").withTime(Duration.ofSeconds(40));
+    var pause =
+        new FaultScript.Entry(
+            Fault.byLabel("pause-leader").orElseThrow(), 0, OptionalLong.of(2_000_000_000L));
+    var rounds = Optional.of(new FaultScript("shrunk", List.of(pause), /* repeats= */ true));
+    Scenario scenario =
+        Scenario.of(test.with(test.faults().withScript(rounds)), 10, 10, Optional.empty())
+            .with(new Scenario.Measured(20, 14, List.of(), List.of()));
+
+    String output = replay(0, scenario, option);
+
+    assertTrue(output.endsWith("fixed\n"), output);
+    assertEquals(Collections.nCopies(4, Duration.ofSeconds(seconds)), timesOfReplays());
+  }
+
+  @Test
+  void finds_under_load_the_bug_that_recorded_operations_miss() throws Exception {
+    String unused = InstalledInterpreter.needed("python3");
+    Files.copy(
+        Path.of("src/test/resources/minos/whole/forgetful.py"), folder.resolve("forgetful.py"));
+    Files.writeString(folder.resolve("bugs"), "");
+    Path store = Files.writeString(folder.resolve("store.yaml"), STORE);
+    minos.run.Test test = testOfRun("--nodes=1 --workload=read-write --program=" + store);
+    Op write = new Op(0, 0, 0, Op.Type.INVOKE, "write", 1L, 5L, Map.of());
+    Op read = new Op(1, 100_000_000, 0, Op.Type.INVOKE, "read", 1L, null, Map.of());
+    var operations = new OpScript(List.of(write, read), List.of(read));
+    Scenario scenario =
+        Scenario.of(test.with(test.clients().withOps(operations)), 10, 10, Optional.empty());
+    Files.writeString(folder.resolve("bugs"), "drop");
+
+    String counted = replay(0, scenario, "--times=4");
+    String underLoad = replay(1, scenario, "");
+
+    assertFalse(counted.contains("fixed"), counted);
+    assertTrue(underLoad.contains("0 of 4 now"), underLoad);
+    assertTrue(underLoad.contains("under load, 1 of 1 runs failed"), underLoad);
+  }
+
+  private minos.run.Test testOfRun(String options) throws Exception {
+    Path results = folder.resolve("first");
+    String unused = minos(0, "run --faults=none --time=1s --seed=1 --results=" + results, options);
+    return RunInfo.read(new RunFolder(results.resolve("latest"))).test();
+  }
+
+  private String replay(int exitCode, Scenario scenario, String option) throws IOException {
+    Path file = Files.writeString(folder.resolve("scenario.json"), scenario.toJson());
+    return minos(
+        exitCode, "replay %s --results=%s".formatted(file, folder.resolve("replays")), option);
+  }
+
+  private List<Duration> timesOfReplays() throws Exception {
+    List<Duration> times = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(folder.resolve("replays"))) {
+      for (Path file : files.filter(it -> it.endsWith("run.json")).toList()) {
+        times.add(RunInfo.read(new RunFolder(file.getParent())).test().time());
+      }
+    }
+    return times;
+  }
+
+  private static String minos(int exitCode, String command, String options) {
+    EmbeddedCommandLine.Result result =
+        EmbeddedCommandLine.execute(List.of((command + " " + options).split(" ")));
+    assertEquals(exitCode, result.exitCode(), result.text());
+    return result.text();
+  }
+}
