@@ -53,20 +53,33 @@ class ConfirmingFixTest {
   @CsvSource({"'', 18", "--times=4, 40"})
   void shares_the_rounds_among_its_clusters_unless_it_measures_a_rate(String option, int seconds)
       throws Exception {
-    minos.run.Test test =
-        testOfRun("--in=sim --nodes=3 --rate=20").withTime(Duration.ofSeconds(40));
-    var pause =
-        new FaultScript.Entry(
-            Fault.byLabel("pause-leader").orElseThrow(), 0, OptionalLong.of(2_000_000_000L));
-    var rounds = Optional.of(new FaultScript("shrunk", List.of(pause), /* repeats= */ true));
     Scenario scenario =
-        Scenario.of(test.with(test.faults().withScript(rounds)), 10, 10, Optional.empty())
-            .with(new Scenario.Measured(20, 14, List.of(), List.of()));
+        roundsOfPauses("--time=40s").with(new Scenario.Measured(20, 14, List.of(), List.of()));
 
     String output = replay(0, scenario, option);
 
     assertTrue(output.endsWith("fixed\n"), output);
     assertEquals(Collections.nCopies(4, Duration.ofSeconds(seconds)), timesOfReplays());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 0, 4 runs with 24 rounds", "900, 2, min-rounds is 900"})
+  void passes_only_after_as_many_rounds_as_its_failures_needed(
+      int rounds, int exitCode, String text) throws Exception {
+    Scenario scenario = roundsOfPauses("--time=4s --set=min-rounds=" + rounds);
+
+    String output = replay(exitCode, scenario, "");
+
+    assertTrue(output.replaceAll("\\s+", " ").contains(text), output);
+  }
+
+  private Scenario roundsOfPauses(String options) throws Exception {
+    minos.run.Test test = testOfRun("--in=sim --nodes=3 --rate=20 " + options);
+    var pause =
+        new FaultScript.Entry(
+            Fault.byLabel("pause-leader").orElseThrow(), 0, OptionalLong.of(2_000_000_000L));
+    var rounds = Optional.of(new FaultScript("shrunk", List.of(pause), /* repeats= */ true));
+    return Scenario.of(test.with(test.faults().withScript(rounds)), 10, 10, Optional.empty());
   }
 
   @Test
@@ -76,7 +89,7 @@ class ConfirmingFixTest {
         Path.of("src/test/resources/minos/whole/forgetful.py"), folder.resolve("forgetful.py"));
     Files.writeString(folder.resolve("bugs"), "");
     Path store = Files.writeString(folder.resolve("store.yaml"), STORE);
-    minos.run.Test test = testOfRun("--nodes=1 --workload=read-write --program=" + store);
+    minos.run.Test test = testOfRun("--time=1s --nodes=1 --workload=read-write --program=" + store);
     Op write = new Op(0, 0, 0, Op.Type.INVOKE, "write", 1L, 5L, Map.of());
     Op read = new Op(1, 100_000_000, 0, Op.Type.INVOKE, "read", 1L, null, Map.of());
     var operations = new OpScript(List.of(write, read), List.of(read));
@@ -94,7 +107,7 @@ class ConfirmingFixTest {
 
   private minos.run.Test testOfRun(String options) throws Exception {
     Path results = folder.resolve("first");
-    String unused = minos(0, "run --faults=none --time=1s --seed=1 --results=" + results, options);
+    String unused = minos(0, "run --faults=none --seed=1 --results=" + results, options);
     return RunInfo.read(new RunFolder(results.resolve("latest"))).test();
   }
 

@@ -202,6 +202,9 @@ final class ListCommand implements Callable<Integer> {
         WorkloadSettings.MIN_CHANGES,
         "the load goes on past its time until so many changes are acknowledged (all workloads)");
     settings.put(
+        WorkloadSettings.MIN_ROUNDS,
+        "the load goes on past its time until a scenario has had so many rounds (all workloads)");
+    settings.put(
         PowerLossRule.SETTING,
         "which unsynced writes plain processes can lose: linux (as on ext4 or XFS; default) or"
             + " posix (loses more)");

@@ -218,6 +218,7 @@ public final class TimedSearch implements ShrinkSearch {
 
   private Smallest smallest(
       RealTrials.Result<Optional<FinishedRun>> result, int uncountedRuns, int rounds) {
+    RoundsToFailure toFailure = RoundsToFailure.of(result.failures());
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
@@ -226,29 +227,15 @@ public final class TimedSearch implements ShrinkSearch {
             .recording()
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
-            .map(test -> LoadMinimum.addTo(test, result.failures())),
+            .map(test -> LoadMinimum.addTo(test, result.failures(), toFailure.mean())),
         result.failedRepeats(),
         result.repeats() - uncountedRuns,
         rounds,
-        rounds == 0 ? 0 : roundsPerRun(result),
+        rounds == 0 ? 0 : result.sufficientLoad().map(toFailure::roundsIn).orElse(0),
         List.copyOf(context.seenCauses()),
         List.copyOf(context.seenBeside()),
         // A suite finds other bugs by itself.
         isForSuite ? Map.of() : context.otherFindingRuns());
-  }
-
-  /** By the pace of the failed runs. Without faults, {@link LoadMinimum} asks for whole runs. */
-  private static int roundsPerRun(RealTrials.Result<Optional<FinishedRun>> result) {
-    List<FinishedRun> failed =
-        result.failures().stream().flatMap(it -> it.recording().stream()).toList();
-    if (failed.isEmpty() || result.repeated().schedule().faults().isEmpty()) {
-      return 0;
-    }
-    // On average, a run ends in the middle of its last round.
-    double rounds = failed.stream().mapToDouble(it -> it.rounds() - 0.5).sum();
-    long nanos =
-        failed.stream().mapToLong(it -> it.info().testWithActualTime().time().toNanos()).sum();
-    return (int) (rounds * result.sufficientLoad().orElse(Duration.ZERO).toNanos() / nanos);
   }
 
   /**

@@ -84,6 +84,7 @@ public record RunPlan(
    * @param nextAttempt what to try after a final read that did not succeed
    * @param countMin a slow store gets a longer load, until so many operations have begun
    * @param changesMin and until it has acknowledged so many changes, unless there is a script
+   * @param roundsMin and until a script of faults that repeats has had so many rounds
    */
   public record Operations(
       Generator load,
@@ -92,7 +93,8 @@ public record RunPlan(
       UnaryOperator<Invocation> nextAttempt,
       boolean hasUniqueValues,
       int countMin,
-      int changesMin) {}
+      int changesMin,
+      int roundsMin) {}
 
   /**
    * How the clients of a run send their operations.
@@ -190,7 +192,8 @@ public record RunPlan(
         failedRead -> NodeSwitchingGenerator.routeAnywhere(workload.nextAttempt(failedRead)),
         workload.writesUniqueValues(),
         test.clients().settings().minOperations(),
-        test.clients().settings().minChanges());
+        test.clients().settings().minChanges(),
+        test.clients().settings().minRounds());
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {

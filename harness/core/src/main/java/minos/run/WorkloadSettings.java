@@ -23,6 +23,9 @@ public record WorkloadSettings(Map<String, String> values) {
   /** Setting: the same for acknowledged changes. */
   public static final String MIN_CHANGES = "min-changes";
 
+  /** Setting: the same for whole rounds of a script that repeats. */
+  public static final String MIN_ROUNDS = "min-rounds";
+
   /** Setting: which servers answer reads, for stores that let clients choose. */
   public static final String READ_FROM = "read-from";
 
@@ -157,11 +160,25 @@ public record WorkloadSettings(Map<String, String> values) {
     return count == 0 ? this : with(MIN_CHANGES, Long.toString(count));
   }
 
+  /**
+   * How many rounds of faults the run must complete; 0 if unset.
+   *
+   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
+   */
+  public int minRounds() {
+    return count(MIN_ROUNDS, /* defaultValue= */ 0);
+  }
+
+  public WorkloadSettings withMinRounds(long count) {
+    return count == 0 ? this : with(MIN_ROUNDS, Long.toString(count));
+  }
+
   /** For a smaller run of a scenario, which may need fewer operations. */
   public WorkloadSettings withoutMinimums() {
     Map<String, String> rest = new TreeMap<>(values);
     rest.remove(MIN_OPERATIONS);
     rest.remove(MIN_CHANGES);
+    rest.remove(MIN_ROUNDS);
     return new WorkloadSettings(rest);
   }
 

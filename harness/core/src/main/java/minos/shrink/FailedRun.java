@@ -78,7 +78,7 @@ public record FailedRun<R>(
         .count();
   }
 
-  long loadNanosToFailure() {
+  public long loadNanosToFailure() {
     return Math.min(
         failedAtNanos(),
         schedule.generatedLoadDuration().map(Duration::toNanos).orElse(Long.MAX_VALUE));

@@ -5,8 +5,8 @@ import java.util.function.ToLongFunction;
 import minos.run.Test;
 
 /**
- * How far a run of a scenario must get. A build that is slower, or that refuses changes, would
- * otherwise pass with the bug still in it.
+ * How far a run of a scenario must get. A build that is slower, also to recover, or that refuses
+ * changes, would otherwise pass with the bug still in it.
  */
 public final class LoadMinimum {
   /** A build of the same speed needs no longer load, even on a somewhat slower machine. */
@@ -17,8 +17,12 @@ public final class LoadMinimum {
 
   private LoadMinimum() {}
 
-  /** The simulation needs no minimum: its time does not depend on the store's speed. */
-  public static Test addTo(Test scenario, List<? extends FailedRun<?>> failures) {
+  /**
+   * The simulation needs no minimum: its time does not depend on the store's speed.
+   *
+   * @param rounds the rounds of faults that the failures needed
+   */
+  public static Test addTo(Test scenario, List<? extends FailedRun<?>> failures, int rounds) {
     if (scenario.isSimulated() || failures.isEmpty()) {
       return scenario;
     }
@@ -30,7 +34,8 @@ public final class LoadMinimum {
                     .clients()
                     .settings()
                     .withMinOperations((long) mean(failures, FailedRun::operationsToFailure))
-                    .withMinChanges(changesNeeded(scenario, failures))));
+                    .withMinChanges(changesNeeded(scenario, failures))
+                    .withMinRounds(rounds)));
   }
 
   private static long changesNeeded(Test scenario, List<? extends FailedRun<?>> failures) {

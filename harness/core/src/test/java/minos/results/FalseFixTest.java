@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import minos.cluster.World;
@@ -28,11 +30,15 @@ class FalseFixTest {
   private static final int TRIES = 20_000;
   private static final int ROUNDS_PER_RUN = 8;
   private static final Duration ROUND = Duration.ofMillis(2500);
+  private static final Duration LOAD = ROUND.multipliedBy(ROUNDS_PER_RUN);
   private static final minos.run.Test ANY_TEST =
       minos.run.Test.of(
           RunDescription.EMPTY.with(RunOptions.WORLD, World.SIM).with(RunOptions.SEED, 1L));
 
   private final SplittableRandom random = new SplittableRandom(1);
+
+  /** Planning the runs for a rare bug takes longer than drawing them. */
+  private final Map<Shrunk, ConfirmingRuns> knownRuns = new HashMap<>();
 
   /** The chances that a round fails: in the first rounds of a new cluster, and later. */
   private record Bug(int firstRounds, double first, double later) {}
@@ -74,33 +80,37 @@ class FalseFixTest {
     assertTrue(falseFixes <= TRIES / 100, bug + ": " + falseFixes + " of " + TRIES);
   }
 
-  private Scenario measure(Bug bug, int runs) {
+  /** What shrinking has measured, and the time that it gives the scenario. */
+  private record Shrunk(int failed, int runs, int rounds, Duration time) {
+    ConfirmingRuns confirmingRuns() {
+      var measured = new Scenario.Measured(rounds, roundsIn(time), List.of(), List.of());
+      return ConfirmingRuns.shortest(
+          new Scenario(List.of(), ANY_TEST.withTime(time), failed, runs, Optional.empty(), measured));
+    }
+  }
+
+  private static int roundsIn(Duration time) {
+    return (int) (time.toMillis() / ROUND.toMillis());
+  }
+
+  private Shrunk measure(Bug bug, int runs) {
     List<Long> failureNanos = new ArrayList<>();
     int rounds = 0;
     for (int run = 0; run < runs; run++) {
       Optional<Integer> failedRound = run(bug, ROUNDS_PER_RUN);
-      failedRound.ifPresent(round -> failureNanos.add(ROUND.multipliedBy(round).toNanos()));
+      failedRound.ifPresent(round -> failureNanos.add(round * ROUND.toNanos()));
       rounds += failedRound.orElse(ROUNDS_PER_RUN);
     }
     int failed = failureNanos.size();
-    var load =
-        new MeasuredLoad(
-            ROUND.multipliedBy(ROUNDS_PER_RUN), ROUND.toNanos(), failureNanos, runs - failed);
-    var measured =
-        new Scenario.Measured(
-            load.failsMostlyEarly() ? 0 : rounds,
-            (int) load.sufficient().dividedBy(ROUND),
-            List.of(),
-            List.of());
-    return new Scenario(
-        List.of(), ANY_TEST.withTime(load.sufficient()), failed, runs, Optional.empty(), measured);
+    var load = new MeasuredLoad(LOAD, ROUND.toNanos(), failureNanos, runs - failed);
+    return new Shrunk(failed, runs, load.failsMostlyEarly() ? 0 : rounds, load.sufficient());
   }
 
-  private boolean isCalledFixed(Scenario scenario, Bug bug) {
-    ConfirmingRuns runs = ConfirmingRuns.shortest(scenario);
-    int rounds = (int) runs.time().dividedBy(ROUND);
+  private boolean isCalledFixed(Shrunk shrunk, Bug bug) {
+    ConfirmingRuns runs = knownRuns.computeIfAbsent(shrunk, Shrunk::confirmingRuns);
+    int rounds = roundsIn(runs.time());
     PassedReplays passed = PassedReplays.NONE;
-    while (scenario.failedRuns() > 0 && passed.runs() < ConfirmationRule.PASSES_MAX) {
+    while (shrunk.failed() > 0 && passed.runs() < ConfirmationRule.PASSES_MAX) {
       if (run(bug, rounds).isPresent()) {
         return false;
       }

@@ -88,7 +88,8 @@ public final class SimulatedMapRun {
             nextAttempt,
             /* hasUniqueValues= */ false,
             /* countMin= */ 0,
-            /* changesMin= */ 0),
+            /* changesMin= */ 0,
+            /* roundsMin= */ 0),
         new RunPlan.Clients(concurrency, 1, surge, routesClients, Optional.empty()),
         new FaultPlan(
             faultScript.map(FaultScript::distinctFaults).orElse(kinds),

@@ -35,9 +35,12 @@ class LoadMinimumTest {
         schedule.toTest(Test.of(RunDescription.parse(Map.of("in", world, "seed", "1"))));
 
     WorkloadSettings settings =
-        LoadMinimum.addTo(scenario, List.of(MadeUpRuns.failed(recorded, ""))).clients().settings();
+        LoadMinimum.addTo(scenario, List.of(MadeUpRuns.failed(recorded, "")), /* rounds= */ 6)
+            .clients()
+            .settings();
 
     assertEquals(operations, settings.minOperations());
     assertEquals(changes, settings.minChanges());
+    assertEquals(world.equals("sim") ? 0 : 6, settings.minRounds());
   }
 }

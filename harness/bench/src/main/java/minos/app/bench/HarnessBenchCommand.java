@@ -119,7 +119,8 @@ final class HarnessBenchCommand implements Callable<Integer> {
             /* nextAttempt= */ read -> read,
             /* hasUniqueValues= */ false,
             /* countMin= */ 0,
-            /* changesMin= */ 0),
+            /* changesMin= */ 0,
+            /* roundsMin= */ 0),
         new RunPlan.Clients(
             CONCURRENCY,
             /* pipelineDepth= */ 1,

@@ -24,6 +24,7 @@ public final class SettingsValidator {
           WorkloadSettings.BALLAST,
           WorkloadSettings.MIN_OPERATIONS,
           WorkloadSettings.MIN_CHANGES,
+          WorkloadSettings.MIN_ROUNDS,
           WorkloadSettings.READS,
           PowerLossRule.SETTING,
           RunChecker.CHECKS_SETTING);
@@ -44,6 +45,7 @@ public final class SettingsValidator {
       int unusedClients = options.settings().pipeline();
       int unusedCount = options.settings().minOperations();
       int unusedChanges = options.settings().minChanges();
+      int unusedRounds = options.settings().minRounds();
       int unusedFactor = options.settings().surge();
       OptionalInt unusedBytes = options.settings().ballastBytes();
       String unusedPromise = options.settings().reads();

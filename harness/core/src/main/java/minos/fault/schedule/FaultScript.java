@@ -228,6 +228,13 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return repeats ? Math.max(1, Math.ceilDiv(faults, entries.size())) : 1;
   }
 
+  /**
+   * Whether a run with so many faults lacks some of these rounds. The last one begun is not over.
+   */
+  public boolean lacksRounds(int faults, int rounds) {
+    return repeats && roundsBegun(faults) <= rounds;
+  }
+
   /** Of the first rounds of a run with these faults, how many had none that hit no node. */
   public int roundsWithoutMiss(List<FaultRecord> faults, int rounds) {
     long missed =

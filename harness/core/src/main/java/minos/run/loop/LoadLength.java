@@ -80,9 +80,17 @@ final class LoadLength {
         nemesis.needsMoreLoad(plannedNanos, overtimeNanos)
             || (overtimeNanos < BASE_OVERTIME_NANOS && needsMoreWrites())
             || recorder.startedOpCount() < plan.operations().countMin()
+            || lacksRounds()
             || (plan.operations().script().isEmpty()
                 && ackedWrites() < plan.operations().changesMin());
     return overtimeNanos >= overtimeMaxNanos() || !needsMore;
+  }
+
+  private boolean lacksRounds() {
+    return plan.faults()
+        .script()
+        .filter(it -> it.lacksRounds(nemesis.faultCount(), plan.operations().roundsMin()))
+        .isPresent();
   }
 
   private long overtimeMaxNanos() {

@@ -247,6 +247,10 @@ final class NemesisProcess {
     return failedRestartCount;
   }
 
+  int faultCount() {
+    return nemesis.records().size();
+  }
+
   boolean hasActiveFault() {
     return nemesis.records().stream().anyMatch(fault -> !fault.healed() && !fault.hitNoNode());
   }

@@ -142,6 +142,13 @@ public final class RunTrustCheck {
       why =
           "The store acknowledged too few changes to reach the bug: %d, but min-changes is %d; raise the time if it is right to refuse so many."
               .formatted(changes, settings.minChanges());
+    } else if (test.faults()
+        .script()
+        .filter(it -> it.lacksRounds(result.faults().size(), settings.minRounds()))
+        .isPresent()) {
+      why =
+          "The run had too few rounds of faults to reach the bug: min-rounds is %d; raise the time, since the store recovers too slowly for it."
+              .formatted(settings.minRounds());
     } else {
       return List.of();
     }
