@@ -38,8 +38,9 @@ final class CandidateBatches<R> {
   /** The runs of some schedules, in order, until they have shown enough. */
   final class Batch implements TestSource<ScheduleExecution<R>, Ending<R>, RuntimeException> {
     final List<Failed<R>> failed = new ArrayList<>();
-    int startedRuns;
     int passedRuns;
+    private int startedRuns;
+    private final List<Long> abortedNanos = new ArrayList<>();
     private final Iterator<Reduction> schedules;
     private final Predicate<Batch> isEnough;
     private final BiConsumer<Reduction, Ending<R>> onEnd;
@@ -57,6 +58,15 @@ final class CandidateBatches<R> {
 
     List<FailedRun<R>> failedRuns() {
       return failed.stream().map(Failed::run).toList();
+    }
+
+    /**
+     * Passing runs take longest, so those that the deadline has cut off count as passed. But one
+     * that had less time than the quickest failure says nothing.
+     */
+    int countedRuns() {
+      long quickest = failedRuns().stream().mapToLong(FailedRun::failedAtNanos).min().orElse(0);
+      return startedRuns - (int) abortedNanos.stream().filter(it -> it < quickest).count();
     }
 
     boolean hasFailure() {
@@ -92,8 +102,10 @@ final class CandidateBatches<R> {
           finishedRuns++;
           passedRuns++;
         }
-        case Ending.Aborted<R> aborted ->
-            parallelMax = aborted.wasCancelled() ? parallelMax : Math.max(1, concurrentRuns / 2);
+        case Ending.Aborted<R> aborted -> {
+          abortedNanos.add(nanos);
+          parallelMax = aborted.wasCancelled() ? parallelMax : Math.max(1, concurrentRuns / 2);
+        }
       }
       onEnd.accept(candidate, ending);
       if (isEnough.test(this)) {

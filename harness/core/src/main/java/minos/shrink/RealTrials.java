@@ -372,11 +372,10 @@ public final class RealTrials<R> implements Trials {
             schedule.endNanos(),
             batch.failedRuns().stream().map(FailedRun::failedAtNanos).toList(),
             batch.passedRuns);
-    // Passing runs take longest, so runs that the deadline cut off count as passed.
     return new Result<>(
         smallest.schedule().generatedLoadDuration().isPresent() ? quickest : smallest,
         quickest,
-        batch.startedRuns,
+        batch.countedRuns(),
         batch.failedRuns(),
         quickest.schedule().generatedLoadDuration().map(any -> measured));
   }

@@ -338,8 +338,17 @@ public final class Shrinker {
     return IntStream.range(0, eventTimes.size() - 1)
         .boxed()
         .filter(i -> gapAfter.applyAsLong(i) > gapMin)
+        .filter(i -> mayShortenGapAfter(eventTimes.get(i), schedule))
         .sorted(Comparator.comparingLong(gapAfter).reversed())
         .flatMap(i -> shortenGap(schedule, eventTimes.get(i), eventTimes.get(i + 1)));
+  }
+
+  /** A scenario with shorter faults would pass a build that only has a somewhat longer timeout. */
+  private static boolean mayShortenGapAfter(long nanos, RunSchedule schedule) {
+    return schedule.generatedLoadDuration().isEmpty()
+        || schedule.faults().stream()
+            .noneMatch(
+                it -> it.startNanos() <= nanos && nanos < it.endNanos().orElse(Long.MAX_VALUE));
   }
 
   private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long start, long end) {

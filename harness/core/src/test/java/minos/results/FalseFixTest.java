@@ -85,7 +85,8 @@ class FalseFixTest {
     ConfirmingRuns confirmingRuns() {
       var measured = new Scenario.Measured(rounds, roundsIn(time), List.of(), List.of());
       return ConfirmingRuns.shortest(
-          new Scenario(List.of(), ANY_TEST.withTime(time), failed, runs, Optional.empty(), measured));
+          new Scenario(
+              List.of(), ANY_TEST.withTime(time), failed, runs, Optional.empty(), measured));
     }
   }
 

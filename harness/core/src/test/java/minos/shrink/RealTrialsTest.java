@@ -154,9 +154,9 @@ class RealTrialsTest {
         List.of(kill("n1", 4).fault()),
         least.faults().stream().map(FaultScript.Entry::fault).toList());
     assertEquals(0, least.operationCount());
-    assertTrue(
-        least.generatedLoadDuration().isPresent() && least.endNanos() <= 2 * SECOND,
-        least::toString);
+    assertTrue(least.generatedLoadDuration().isPresent(), least::toString);
+    // It begins after half a second, and keeps its length.
+    assertEquals(7 * SECOND / 2, least.endNanos());
   }
 
   @Test

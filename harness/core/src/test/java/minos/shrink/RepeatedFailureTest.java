@@ -13,12 +13,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import minos.history.History;
+import minos.run.series.Footprint;
+import minos.run.series.TestRunner;
 import minos.shrink.MadeUpRuns.Immediate;
 import minos.shrink.ScheduleExecution.Ending;
 import org.junit.jupiter.api.DisplayName;
@@ -46,30 +49,39 @@ class RepeatedFailureTest {
     assertEquals(0, result.failedRepeats());
   }
 
-  @Test
-  void counts_a_repeat_that_was_cut_off_as_one_that_has_not_failed() {
+  @ParameterizedTest
+  @CsvSource({"0, 10", "600, 5"})
+  void counts_a_repeat_that_was_cut_off_as_passed_if_it_had_the_time_to_fail(
+      long failureSeconds, int repeats) {
     AtomicInteger runs = new AtomicInteger();
-    ScheduleExecution<String> cutOff =
-        new ScheduleExecution<>() {
-          @Override
-          public Ending<String> execute() {
-            return new Ending.Aborted<>("", true);
-          }
+    FailedRun<String> failure =
+        new FailedRun<>(
+            WHOLE,
+            ScheduleHistories.allSucceeding(WHOLE),
+            List.of(),
+            List.of(failureSeconds * MadeUpRuns.SECOND),
+            List.of(),
+            "run");
+    var batches =
+        new CandidateBatches<String>(
+            any ->
+                new Ended(
+                    runs.incrementAndGet() % 2 == 0
+                        ? new Ending.Aborted<>("", true)
+                        : new Ending.Failed<>(failure)),
+            new Footprint("kv", false, true),
+            new TestRunner(1).within(Duration.ofSeconds(LONG)),
+            RealTrials.Listener.NONE);
 
-          @Override
-          public void cancel() {}
-        };
+    var batch =
+        batches.run(Collections.nCopies(10, new Reduction("", WHOLE)).iterator(), any -> false, 0);
 
-    RealTrials.Result<String> result =
-        madeUp.shrinkWith(
-            LONG,
-            it ->
-                runs.incrementAndGet() % 2 == 0
-                    ? cutOff
-                    : new Immediate(it, MadeUpRuns::isLoadOrStale));
+    assertEquals(repeats, batch.countedRuns());
+  }
 
-    assertEquals(10, result.repeats());
-    assertEquals(5, result.failedRepeats());
+  private record Ended(Ending<String> execute) implements ScheduleExecution<String> {
+    @Override
+    public void cancel() {}
   }
 
   @Test
