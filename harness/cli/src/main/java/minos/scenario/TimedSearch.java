@@ -218,7 +218,7 @@ public final class TimedSearch implements ShrinkSearch {
 
   private Smallest smallest(
       RealTrials.Result<Optional<FinishedRun>> result, int uncountedRuns, int rounds) {
-    RoundsToFailure toFailure = RoundsToFailure.of(result.failures());
+    MeasuredRounds measured = MeasuredRounds.of(result.failures());
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
@@ -227,11 +227,11 @@ public final class TimedSearch implements ShrinkSearch {
             .recording()
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
-            .map(test -> LoadMinimum.addTo(test, result.failures(), toFailure.mean())),
+            .map(test -> LoadMinimum.addTo(test, result.failures(), measured.meanToFailure())),
         result.failedRepeats(),
         result.repeats() - uncountedRuns,
         rounds,
-        rounds == 0 ? 0 : result.sufficientLoad().map(toFailure::roundsIn).orElse(0),
+        rounds == 0 ? 0 : result.sufficientLoad().map(measured::roundsIn).orElse(0),
         List.copyOf(context.seenCauses()),
         List.copyOf(context.seenBeside()),
         // A suite finds other bugs by itself.
