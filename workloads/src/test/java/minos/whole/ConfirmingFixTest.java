@@ -120,8 +120,8 @@ class ConfirmingFixTest {
   private List<Duration> timesOfReplays() throws Exception {
     List<Duration> times = new ArrayList<>();
     try (Stream<Path> files = Files.walk(folder.resolve("replays"))) {
-      for (Path file : files.filter(it -> it.endsWith("run.json")).toList()) {
-        times.add(RunInfo.read(new RunFolder(file.getParent())).test().time());
+      for (Path run : files.filter(it -> it.endsWith("run.json")).map(Path::getParent).toList()) {
+        times.add(RunInfo.read(new RunFolder(run)).test().time());
       }
     }
     return times;
