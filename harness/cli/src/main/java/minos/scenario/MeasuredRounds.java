@@ -45,8 +45,13 @@ record MeasuredRounds(int failures, int toFailure, int whole, long wholeNanos) {
         wholeNanos + faultStarts.get(ended * script.entries().size()) - faultStarts.getFirst());
   }
 
-  int meanToFailure() {
-    return failures == 0 ? 0 : Math.ceilDiv(toFailure, failures);
+  /**
+   * The rounds that a run needs, however slowly the store recovers: twice those of a failure, since
+   * a change may put the bug off. A late failure does not ask for more than fit into the load.
+   */
+  int neededIn(Duration load) {
+    int mean = failures == 0 ? 0 : Math.ceilDiv(toFailure, failures);
+    return Math.clamp(roundsIn(load), mean, 2 * mean);
   }
 
   /** How many rounds a run of this length has; 0 if no run has shown the length of a round. */

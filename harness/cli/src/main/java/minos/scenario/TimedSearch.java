@@ -227,7 +227,7 @@ public final class TimedSearch implements ShrinkSearch {
             .recording()
             .map(this::scenarioTest)
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
-            .map(test -> LoadMinimum.addTo(test, result.failures(), measured.meanToFailure())),
+            .map(it -> LoadMinimum.addTo(it, result.failures(), measured.neededIn(it.time()))),
         result.failedRepeats(),
         result.repeats() - uncountedRuns,
         rounds,
