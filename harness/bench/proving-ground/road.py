@@ -7,6 +7,8 @@ import re
 import shutil
 import subprocess
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -104,18 +106,31 @@ class Failure:
         return cells
 
 
+@contextmanager
+def busy_loops(count: int) -> Iterator[None]:
+    loops = [subprocess.Popen(["sh", "-c", "while :; do :; done"]) for _ in range(count)]
+    try:
+        yield
+    finally:
+        for loop in loops:
+            loop.kill()
+            loop.wait()
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("failures", nargs="+", metavar="STORE:BUG", help="or SYSTEM@VERSION:FIXED_SYSTEM:OPTIONS")
     parser.add_argument("--minos", default=str(HERE.parents[2] / "minos"), help="the build to measure")
     parser.add_argument("--work", type=Path, required=True, help="keeps the failed runs and all output")
     parser.add_argument("--steps", default="replay,shrink,fresh,confirm")
+    parser.add_argument("--busy-loops", type=int, default=0, help="other work on the machine during the steps")
     options = parser.parse_args()
     for name in options.failures:
         failure = Failure.named(name, options.work)
         failure.folder.mkdir(parents=True, exist_ok=True)
         failed = failure.find(options.minos)
-        cells = failure.measure(options.minos, failed, options.steps.split(",")) if failed else ["not found"]
+        with busy_loops(options.busy_loops):
+            cells = failure.measure(options.minos, failed, options.steps.split(",")) if failed else ["not found"]
         print(" | ".join([name, *cells]), flush=True)
 
 
