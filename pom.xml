@@ -62,7 +62,7 @@
     <errorprone.version>2.54.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <groovy.version>6.0.2</groovy.version>
-    <grpc.version>1.84.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <h2.version>2.6.260</h2.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jna.version>5.19.1</jna.version>
