@@ -89,20 +89,22 @@ record ExactSearch(RunShrinker job, Reproduction reproduction, TemporaryResultsF
   }
 
   @Override
-  public Smallest finish(RunSchedule smallest) throws FileAccessException, ClusterFailed {
+  public Smallest finish(RunSchedule smallest, Optional<RunSchedule> beforeWeakening)
+      throws FileAccessException, ClusterFailed {
     FailureReproducer reproducer = reproduction.reproducer();
     Map<String, FinishedRun> otherRuns = new LinkedHashMap<>();
     for (var other : reproducer.otherFailures().entrySet()) {
       otherRuns.put(
           other.getKey(), record(other.getValue().schedule(), other.getValue().detector()));
     }
+    RunSchedule once = beforeWeakening.orElse(smallest);
     // A replay has other seeds, and a fix changes the timing. So fixed operations would mostly miss
     // the bug, unless nothing else shows it.
-    RunSchedule repeated = smallest.asRounds(original().clientCount(), SCENARIO_TIME);
+    RunSchedule repeated = once.asRounds(original().clientCount(), SCENARIO_TIME);
     int failed = failuresWithOtherSeeds(repeated);
     if (failed == 0 && !isTimeUp()) {
-      repeated = smallest;
-      failed = failuresWithOtherSeeds(smallest);
+      repeated = once;
+      failed = failuresWithOtherSeeds(once);
     }
     return new Smallest(
         smallest,

@@ -163,7 +163,7 @@ public record RunShrinker(
     Shrinker shrinker = search.begin();
     RunSchedule reduced = shrinker.run();
     boolean isComplete = !search.isTimeUp();
-    ShrinkSearch.Smallest smallest = search.finish(reduced);
+    ShrinkSearch.Smallest smallest = search.finish(reduced, shrinker.beforeWeakening());
 
     // The other runs are saved first, so that "latest" is the smallest run.
     Path original = recorded.folder().path();

@@ -45,7 +45,13 @@ interface ShrinkSearch {
   /** Tells the listener what is searched for, and returns the shrinker of the original. */
   Shrinker begin();
 
-  Smallest finish(RunSchedule smallest) throws FileAccessException, ClusterFailed;
+  /**
+   * Makes the scenario, and measures how often it fails.
+   *
+   * @param beforeWeakening see {@link Shrinker#beforeWeakening}
+   */
+  Smallest finish(RunSchedule smallest, Optional<RunSchedule> beforeWeakening)
+      throws FileAccessException, ClusterFailed;
 
   boolean isTimeUp();
 }

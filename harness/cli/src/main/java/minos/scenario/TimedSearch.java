@@ -192,18 +192,20 @@ public final class TimedSearch implements ShrinkSearch {
             /* reportsLeader= */ false, // schedule() has already aimed faults at the leader
             /* isNodeCountFixed= */ system.definedNodes().isPresent() || system.roles().areNamed(),
             RunShrinker.Listener.NONE); // The trials report each run.
-    return isForSuite ? shrinker.neverReplacingKillsWithPauses() : shrinker;
+    return isForSuite ? shrinker.forSuite() : shrinker;
   }
 
   /** The trials have kept the smallest run that failed. */
   @Override
-  public Smallest finish(RunSchedule reduced) {
+  public Smallest finish(RunSchedule reduced, Optional<RunSchedule> beforeWeakening) {
     context.isMeasuring().set(true);
     RealTrials.Result<Optional<FinishedRun>> result =
-        trials.measureResult(() -> {
-          context.otherFindingCount().set(0);
-          context.rounds().set(0);
-        });
+        trials.measureResult(
+            beforeWeakening,
+            () -> {
+              context.otherFindingCount().set(0);
+              context.rounds().set(0);
+            });
     // A suite has its cases in place of the original test.
     Optional<RealTrials.Result<Optional<FinishedRun>>> floor =
         trials.originalTestIfBetterThan(result).filter(any -> !isForSuite);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import minos.cluster.Deployment;
 import minos.cluster.PowerLossRule;
 import minos.fault.FaultGroups;
-import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.run.ClientPlan;
 import minos.run.RunDescription;
@@ -94,14 +93,6 @@ public record Scenario(
    */
   public long seedOfRun(int number) {
     return test.drawsFaults() ? test.seed() : test.seed() + number;
-  }
-
-  /** The {@linkplain FaultGroups groups} of its faults. */
-  public List<String> faultGroups() {
-    return FaultGroups.of(
-        test.faults().script().stream()
-            .flatMap(script -> script.entries().stream())
-            .map(FaultScript.Entry::fault));
   }
 
   public String toJson() {

@@ -299,36 +299,37 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Measures how often the smallest run fails, in the time that is left.
+   * Measures how often the scenario fails, in the time that is left.
    *
+   * @param beforeWeakening see {@link Shrinker#beforeWeakening}
    * @param beforeRepeats runs before the repeats that count
    */
-  public Result<R> measureResult(Runnable beforeRepeats) {
+  public Result<R> measureResult(Optional<RunSchedule> beforeWeakening, Runnable beforeRepeats) {
     if (search.found().isEmpty()) {
       FailedRun<R> only = search.luckyRun().orElse(recorded);
       return new Result<>(
           only, only, /* repeats= */ 0, /* failures= */ List.of(), Optional.empty());
     }
     beforeRepeats.run();
-    RunSchedule schedule = smallest.schedule();
+    RunSchedule schedule = beforeWeakening.orElse(smallest.schedule());
     if (schedule.generatedLoadDuration().isPresent()) {
-      return measureUnderLoad(schedule);
+      return measureUnderLoad(schedule, /* repeatsSmallest= */ beforeWeakening.isEmpty());
     }
-    Load load = loadForRecordedOperations();
+    Load load = loadForRecordedOperations(schedule);
     meanNanosToFailure = load.meanNanosToFailure();
-    return measureUnderLoad(load.rounds());
+    return measureUnderLoad(load.rounds(), /* repeatsSmallest= */ false);
   }
 
   /**
    * A few recorded operations are good to read, but no test of a fix: another speed, a refused read
    * or half a fix lets them pass with the bug still there.
    */
-  private Load loadForRecordedOperations() {
+  private Load loadForRecordedOperations(RunSchedule schedule) {
     long nanos = recorded.failedAtNanos();
     // A new load has other messages than those that the smallest run loses.
     RunSchedule faults =
-        smallest.schedule().messageFaults().orElse(List.of()).isEmpty()
-            ? smallest.schedule()
+        schedule.messageFaults().orElse(List.of()).isEmpty()
+            ? schedule
             : recorded.schedule().truncatedAt(nanos);
     return smallestLoad.orElseGet(
         () -> new Load(faults.asRounds(recorded.schedule().clientCount(), Duration.ZERO), nanos));
@@ -352,7 +353,7 @@ public final class RealTrials<R> implements Trials {
                 /* load= */ Optional.empty()));
   }
 
-  private Result<R> measureUnderLoad(RunSchedule rounds) {
+  private Result<R> measureUnderLoad(RunSchedule rounds, boolean repeatsSmallest) {
     // A failing run stops early, so a longer load only slows down passing runs.
     Duration load =
         loadDuration(RESULT_MTTF_FACTOR, MeasuredLoad.MAX)
@@ -373,7 +374,7 @@ public final class RealTrials<R> implements Trials {
             batch.failedRuns().stream().map(FailedRun::failedAtNanos).toList(),
             batch.passedRuns);
     return new Result<>(
-        smallest.schedule().generatedLoadDuration().isPresent() ? quickest : smallest,
+        repeatsSmallest ? quickest : smallest,
         quickest,
         batch.countedRuns(),
         batch.failedRuns(),
@@ -385,7 +386,7 @@ public final class RealTrials<R> implements Trials {
     long loadNanos =
         smallest.schedule().generatedLoadDuration().isPresent()
             ? 0
-            : loadForRecordedOperations().meanNanosToFailure();
+            : loadForRecordedOperations(smallest.schedule()).meanNanosToFailure();
     return search.found().isPresent()
         ? Math.clamp(
             RESULT_REPEATS * (runs.amortizedFailedRunNanos() + loadNanos),

@@ -19,6 +19,7 @@ import minos.cluster.Latency;
 import minos.cluster.Mishap;
 import minos.cluster.SystemUnderTest;
 import minos.fault.BuiltInFaultType;
+import minos.fault.FaultGroups;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.schedule.FaultScript;
@@ -160,6 +161,11 @@ public record RunSchedule(
         seed,
         messageFaults,
         /* generatedLoadDuration= */ Optional.empty());
+  }
+
+  /** The {@linkplain FaultGroups groups} of its faults. */
+  public List<String> faultGroups() {
+    return FaultGroups.of(faults.stream().map(FaultScript.Entry::fault));
   }
 
   /** The names of all nodes. */

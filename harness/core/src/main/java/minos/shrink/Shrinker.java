@@ -49,8 +49,9 @@ public final class Shrinker {
   private final Listener progress;
   private RunSchedule current;
   private int seedCount = 1;
-  private boolean mayReplaceKillsWithPauses = true;
+  private boolean isForSuite;
   private boolean hasMinimalFaultGroups;
+  private Optional<RunSchedule> beforeWeakening = Optional.empty();
 
   /** Called after each successful reduction. */
   public interface Listener {
@@ -84,11 +85,11 @@ public final class Shrinker {
   }
 
   /**
-   * Never replaces kills with pauses. In a suite, a pause could trigger a known bug and mask the
-   * new bug.
+   * Tries plain kills early, since a suite records the groups of faults that a bug needs. Never
+   * replaces kills with pauses, which could trigger a known bug and mask the new one.
    */
-  public Shrinker neverReplacingKillsWithPauses() {
-    mayReplaceKillsWithPauses = false;
+  public Shrinker forSuite() {
+    isForSuite = true;
     return this;
   }
 
@@ -107,7 +108,33 @@ public final class Shrinker {
         runPasses();
       } while (!current.equals(before) && !trials.isTimeUp());
     }
+    // This comes last, so that the scenario has all other reductions.
+    seedCount = seedsMax;
+    boolean madeProgress = true;
+    while (madeProgress) {
+      madeProgress =
+          tryWeakerFaults(
+              WeakerFaults.replacements(current, /* mayReplaceKillsWithPauses= */ !isForSuite));
+    }
     return current;
+  }
+
+  /**
+   * The smallest schedule whose faults are as strong as those of the failure; empty if the result
+   * has no weaker ones. Only that can test a fix: a kill would pass a build that now writes before
+   * it answers, but does not sync.
+   */
+  public Optional<RunSchedule> beforeWeakening() {
+    return beforeWeakening;
+  }
+
+  private boolean tryWeakerFaults(List<Reduction> candidates) {
+    RunSchedule before = current;
+    boolean hasFailed = tryReductions(candidates, seedCount).isPresent();
+    if (hasFailed && beforeWeakening.isEmpty()) {
+      beforeWeakening = Optional.of(before);
+    }
+    return hasFailed;
   }
 
   /** Whether minimizing the fault groups finished before the deadline. */
@@ -122,7 +149,9 @@ public final class Shrinker {
   private void reduceFaultGroups() {
     boolean madeProgress = true;
     while (madeProgress) {
-      madeProgress = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
+      madeProgress =
+          tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent()
+              || (isForSuite && tryWeakerFaults(WeakerFaults.plainKills(current)));
     }
     hasMinimalFaultGroups = !trials.isTimeUp();
   }
@@ -164,7 +193,6 @@ public final class Shrinker {
     } else {
       reduceFaultsUnderGeneratedLoad();
     }
-    tryReductions(WeakerFaults.replacements(current, mayReplaceKillsWithPauses), seedCount);
     tryReductions(trials.reductionsToLikelyCauses(), seedCount);
     if (reportsLeader) {
       retargetAtLeader();

@@ -1,6 +1,7 @@
 package minos.shrink;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import minos.fault.schedule.FaultScript;
 
 /**
  * Replaces faults with weaker ones. The weakest fault that still triggers a bug shows what kind of
- * bug it is: if a plain kill also loses a write, a missing fsync cannot explain the loss. The
- * {@code _AT_CALL} faults strike at a system call.
+ * bug it is: if a plain kill also loses a write, a missing fsync is not the only reason. The {@code
+ * _AT_CALL} faults strike at a system call.
  */
 public final class WeakerFaults {
   /** For each fault type, its weakest replacement comes first. */
@@ -72,41 +73,41 @@ public final class WeakerFaults {
     return type.damagesFile() ? new Replacement(type, BuiltInFaultType.KILL).applyTo(entry) : entry;
   }
 
-  /** Replaces each fault that includes a kill, such as a power loss, with a plain kill. */
-  private static List<FaultScript.Entry> withPlainKills(List<FaultScript.Entry> faults) {
-    List<FaultScript.Entry> weaker = new ArrayList<>(faults);
+  /**
+   * Replaces each fault that includes a kill, such as a power loss, with a plain kill; empty if
+   * that changes no group of faults.
+   */
+  static List<Reduction> plainKills(RunSchedule schedule) {
+    List<FaultScript.Entry> faults = new ArrayList<>(schedule.faults());
     REPLACEMENTS.stream()
         .filter(it -> it.weak() == BuiltInFaultType.KILL)
-        .forEach(it -> weaker.replaceAll(it::applyTo));
-    return weaker;
+        .forEach(it -> faults.replaceAll(it::applyTo));
+    RunSchedule weaker = schedule.withFaults(faults);
+    return weaker.faultGroups().equals(schedule.faultGroups())
+        ? List.of()
+        : List.of(new Reduction("plain kills", weaker));
   }
 
   /**
-   * Returns variants of the schedule with fewer or weaker {@linkplain FaultGroups groups of faults}
-   * (types that reveal the same bugs): first each group alone, then all groups but one, then plain
-   * kills.
+   * Returns variants of the schedule with fewer {@linkplain FaultGroups groups of faults} (types
+   * that reveal the same bugs): first each group alone, then all groups but one.
    */
   static List<Reduction> groupReductions(RunSchedule schedule) {
     List<FaultScript.Entry> all = schedule.faults();
-    List<String> originalGroups = groupsOf(all);
+    List<String> originalGroups = schedule.faultGroups();
     Map<List<FaultScript.Entry>, String> descriptionByFaults = new LinkedHashMap<>();
-    originalGroups.forEach(
-        group -> descriptionByFaults.put(faultsInGroups(all, group::equals), "only " + group));
+    // If either would do, a power loss tests more of a fix than a kill.
+    originalGroups.stream()
+        .sorted(Comparator.comparing(FaultGroups.KILL::equals))
+        .forEach(
+            group -> descriptionByFaults.put(faultsInGroups(all, group::equals), "only " + group));
     originalGroups.forEach(group ->
         descriptionByFaults.putIfAbsent(
             faultsInGroups(all, other -> !other.equals(group)), "no " + group));
-    descriptionByFaults.putIfAbsent(withPlainKills(all), "plain kills");
-    List<Reduction> reductions = new ArrayList<>();
-    descriptionByFaults.forEach((faults, description) -> {
-      if (!groupsOf(faults).equals(originalGroups)) {
-        reductions.add(new Reduction(description, schedule.withFaults(faults)));
-      }
-    });
-    return List.copyOf(reductions);
-  }
-
-  private static List<String> groupsOf(List<FaultScript.Entry> faults) {
-    return FaultGroups.of(faults.stream().map(FaultScript.Entry::fault));
+    descriptionByFaults.remove(all);
+    return descriptionByFaults.entrySet().stream()
+        .map(it -> new Reduction(it.getValue(), schedule.withFaults(it.getKey())))
+        .toList();
   }
 
   private static List<FaultScript.Entry> faultsInGroups(

@@ -76,10 +76,10 @@ final class MadeUpRuns {
             runner,
             runs,
             listener);
-    RunSchedule unused =
-        new Shrinker(trials.reproduce(), trials, false, true, (what, before, after, count) -> {})
-            .run();
-    RealTrials.Result<String> measured = trials.measureResult(() -> {});
+    Shrinker shrinker =
+        new Shrinker(trials.reproduce(), trials, false, true, (what, before, after, count) -> {});
+    RunSchedule unused = shrinker.run();
+    RealTrials.Result<String> measured = trials.measureResult(shrinker.beforeWeakening(), () -> {});
     return trials.originalTestIfBetterThan(measured).orElse(measured);
   }
 

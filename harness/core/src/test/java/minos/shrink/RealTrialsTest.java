@@ -38,6 +38,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Shrinking a run of programs")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -120,22 +122,25 @@ class RealTrialsTest {
     assertEquals(7, result.smallest().schedule().operationCount());
   }
 
-  @Test
-  void replaces_a_power_loss_by_a_kill_if_that_is_enough() {
+  @ParameterizedTest(name = "beside {0} kills")
+  @ValueSource(ints = {0, 1})
+  void replaces_a_power_loss_by_a_kill_if_that_is_enough_but_not_in_the_scenario(int kills) {
     Fault loss =
         new Fault.Resolved(
             Fault.byLabel("power-loss-one").orElseThrow(), new FaultValue.Nodes(List.of("n1")));
-    RunSchedule dense = WHOLE.withFaults(List.of(kill("n1", 4).withFault(loss)));
+    RunSchedule dense =
+        WHOLE.withFaults(
+            List.of(kill("n1", 4).withFault(loss), kill("n2", 5)).subList(0, 1 + kills));
 
-    RunSchedule least =
-        madeUp
-            .shrinkWith(
-                LONG, dense, false, schedule -> new Immediate(schedule, it -> kills(it, "n1")))
-            .smallest()
-            .schedule();
+    RealTrials.Result<String> result =
+        madeUp.shrinkWith(
+            LONG,
+            dense,
+            false,
+            schedule -> new Immediate(schedule, it -> kills(it, "n1") || kills(it, "n2")));
 
-    assertEquals(
-        List.of("kill-n1"), least.faults().stream().map(it -> it.fault().label()).toList());
+    assertEquals(List.of("kill"), result.smallest().schedule().faultGroups());
+    assertEquals(List.of("power-loss"), result.repeated().schedule().faultGroups());
   }
 
   @Test

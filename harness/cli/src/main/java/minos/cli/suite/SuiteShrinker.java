@@ -153,7 +153,7 @@ final class SuiteShrinker {
           new Occurrence(
               shrunk.symptom(),
               shrunk.explanation(),
-              result.scenario().faultGroups(),
+              result.schedule().faultGroups(),
               result.hasMinimalFaultGroups(),
               /* alternativeFaultGroups= */ List.of(),
               shrunk.scenario(),
