@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,20 +49,22 @@ class ConfirmingFixTest {
   @TempDir private Path folder = Path.of(".");
 
   @ParameterizedTest
-  @CsvSource({"'', 18", "--times=4, 40"})
-  void shares_the_rounds_among_its_clusters_unless_it_measures_a_rate(String option, int seconds)
-      throws Exception {
+  @CsvSource({"'', 18, 30", "--times=4, 40, 40"})
+  void shares_the_rounds_among_one_long_and_some_short_runs_unless_it_measures_a_rate(
+      String option, int shortest, int longest) throws Exception {
     Scenario scenario =
         roundsOfPauses("--time=40s").with(new Scenario.Measured(20, 14, List.of(), List.of()));
 
     String output = replay(0, scenario, option);
 
     assertTrue(output.endsWith("fixed\n"), output);
-    assertEquals(Collections.nCopies(4, Duration.ofSeconds(seconds)), timesOfReplays());
+    assertEquals(
+        Stream.of(shortest, shortest, shortest, longest).map(Duration::ofSeconds).toList(),
+        timesOfReplays().stream().sorted().toList());
   }
 
   @ParameterizedTest
-  @CsvSource({"6, 0, 4 runs with 24 rounds", "900, 2, min-rounds is 900"})
+  @CsvSource({"6, 0, 4 runs with 31 rounds", "900, 2, min-rounds is 900"})
   void passes_only_after_as_many_rounds_as_its_failures_needed(
       int rounds, int exitCode, String text) throws Exception {
     Scenario scenario = roundsOfPauses("--time=4s --set=min-rounds=" + rounds);

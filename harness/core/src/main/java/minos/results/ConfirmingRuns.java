@@ -6,12 +6,15 @@ import java.time.Duration;
  * The runs with which a replay tries to confirm a fix. A scenario lasts long enough for a single
  * run to fail, but a fix needs several clusters anyway, and these share the rounds.
  *
- * @param time the load of each run
+ * @param time the load of each run but the first
  * @param expected what a run that passes should bring; none if that is not known
  */
 public record ConfirmingRuns(Duration time, ConfirmationRule rule, PassedReplays expected) {
   /** Less would save little beside the start of a cluster. */
   private static final Duration TIME_MIN = Duration.ofSeconds(6);
+
+  /** As long as a default run, which finds most failures. */
+  private static final Duration FIRST_TIME_MIN = Duration.ofSeconds(30);
 
   /** Runs of the scenario as it was measured. */
   public static ConfirmingRuns whole(Scenario scenario) {
@@ -33,6 +36,14 @@ public record ConfirmingRuns(Duration time, ConfirmationRule rule, PassedReplays
     return time.compareTo(wholeTime) < 0
         ? new ConfirmingRuns(time, rule.forShortRuns(), PassedReplays.ofRun(rounds))
         : whole(scenario);
+  }
+
+  /**
+   * The load of a run, by its number from 0. One is long, since half a fix may leave a bug that
+   * needs more data, such as a log that takes too long to load.
+   */
+  public static Duration timeOfRun(int number, Duration time) {
+    return number == 0 && time.compareTo(FIRST_TIME_MIN) < 0 ? FIRST_TIME_MIN : time;
   }
 
   /** How many runs must pass in all. */

@@ -109,9 +109,9 @@ class FalseFixTest {
 
   private boolean isCalledFixed(Shrunk shrunk, Bug bug) {
     ConfirmingRuns runs = knownRuns.computeIfAbsent(shrunk, Shrunk::confirmingRuns);
-    int rounds = roundsIn(runs.time());
     PassedReplays passed = PassedReplays.NONE;
     while (shrunk.failed() > 0 && passed.runs() < ConfirmationRule.PASSES_MAX) {
+      int rounds = roundsIn(ConfirmingRuns.timeOfRun(passed.runs(), runs.time()));
       if (run(bug, rounds).isPresent()) {
         return false;
       }

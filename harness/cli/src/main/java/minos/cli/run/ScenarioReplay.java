@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import minos.check.Validity;
@@ -88,10 +89,14 @@ record ScenarioReplay(Console console, Scenario scenario, ConfirmingRuns confirm
         it ->
             others.entryFor(it, test.clients().workload()).isPresent()
                 && !(scenario.measured().causes().isEmpty() && isRecordedFinding(it));
+    // A rate needs runs that are alike, and recorded operations end by themselves.
+    boolean keepsTime = requestedRuns.isPresent() || test.clients().ops().isPresent();
+    IntFunction<Test> tests =
+        number -> keepsTime ? test : test.withTime(ConfirmingRuns.timeOfRun(number, test.time()));
     return ReplayRuns.perform(
         console,
         new ReplayRuns.Plan(
-            number -> first.with(test.withSeed(scenario.seedOfRun(number))),
+            number -> first.with(tests.apply(number).withSeed(scenario.seedOfRun(number))),
             Footprint.of(test, first.system()),
             passesNeeded,
             soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
