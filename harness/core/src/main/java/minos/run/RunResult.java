@@ -36,9 +36,13 @@ public record RunResult(
    * @param counts client operations by f, the operation's function, such as {@code read}
    * @param errors the first error of each f, if any
    * @param coverage what the clients tested, and what they did not
+   * @param hasMismatch whether a cas was refused because the value differed, which is checked
    */
   public record Operations(
-      Map<String, Counts> counts, Map<String, String> errors, Coverage coverage) {
+      Map<String, Counts> counts,
+      Map<String, String> errors,
+      Coverage coverage,
+      boolean hasMismatch) {
 
     public boolean hasSucceeded(String f) {
       Counts operationCounts = counts.get(f);

@@ -11,6 +11,7 @@ import minos.check.SuccessRate;
 import minos.cluster.Client.Completion;
 import minos.fault.inject.Nemesis;
 import minos.generate.Generator.Invocation;
+import minos.history.Mismatch;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.run.Coverage;
@@ -38,6 +39,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private final Map<String, Coverage.Successes> successesByNode = new HashMap<>();
   private final ChangedObjects changedObjects = new ChangedObjects();
   private long nextIndex;
+  private boolean hasMismatch;
   private @Nullable RuntimeException failure;
 
   /** Creates a recorder, and starts the clock of the run. */
@@ -99,6 +101,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
     observer.recordCompletion(invocation, node, op.type(), op.time());
     if (op.type() == Op.Type.FAIL) {
       changedObjects.onFailure(invocation);
+      hasMismatch |= Mismatch.of(op) != Mismatch.NO;
     }
     if (op.type() == Op.Type.OK) {
       boolean isWrite = OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
@@ -157,7 +160,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   }
 
   RunResult.Operations operationStats(Coverage coverage) {
-    var stats = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), coverage);
+    var stats = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), coverage, hasMismatch);
     talliesByOperationName.forEach((f, tally) -> {
       stats.counts().put(f, tally.counts());
       tally.firstError.ifPresent(error -> stats.errors().put(f, error));

@@ -265,6 +265,7 @@ record CoverageGaps(
     }
     String reason = "Minos checks only that it had no effect";
     successfulOperations("cas", "acquire")
+        .filter(f -> !(f.equals("cas") && result.operations().hasMismatch()))
         .forEach(f ->
             gaps.add(
                 new NotTested(

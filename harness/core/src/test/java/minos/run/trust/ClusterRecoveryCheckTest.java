@@ -159,7 +159,7 @@ class ClusterRecoveryCheckTest {
   private static Optional<String> judged(Workload workload, Cluster cluster) {
     RunResult calm =
         new RunResult(
-            new RunResult.Operations(Map.of(), Map.of(), Coverage.NONE),
+            new RunResult.Operations(Map.of(), Map.of(), Coverage.NONE, false),
             new FaultPlan(
                 List.of(),
                 FaultSchedule.NONE,

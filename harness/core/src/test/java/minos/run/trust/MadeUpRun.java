@@ -54,6 +54,7 @@ final class MadeUpRun {
   boolean isDense;
   boolean isStopped;
   boolean wasStuck;
+  boolean hasMismatch;
   boolean reportsLeader = true;
   long changes = 100;
   OptionalInt leaderChanges = OptionalInt.of(1);
@@ -172,7 +173,7 @@ final class MadeUpRun {
             readBack,
             background);
     return new RunResult(
-        new RunResult.Operations(counts, Map.of(), coverage),
+        new RunResult.Operations(counts, Map.of(), coverage, hasMismatch),
         faultPlan(),
         faults,
         new RunResult.Servers(

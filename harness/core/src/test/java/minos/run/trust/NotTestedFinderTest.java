@@ -165,7 +165,14 @@ class NotTestedFinderTest {
     assertTrue(gap("cas").orElseThrow().isRequired());
     run.succeed("cas", 1, 30);
     assertTested("cas");
+  }
+
+  @Test
+  void includes_the_refusals_of_cas_until_one_has_read_its_key() {
+    run.succeed("cas", 1, 30);
     assertGap(Subjects.refusalOf("cas"), "no effect");
+    run.hasMismatch = true;
+    assertTested(Subjects.refusalOf("cas"));
   }
 
   @Test
