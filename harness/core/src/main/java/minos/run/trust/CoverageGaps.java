@@ -80,6 +80,9 @@ record CoverageGaps(
     if (nodeCount > 1) {
       subjects.add(Subjects.REPLICA_CATCH_UP);
     }
+    if (result.operations().hasMismatch()) {
+      subjects.add(Subjects.refusalOf("cas"));
+    }
     return subjects.stream();
   }
 
