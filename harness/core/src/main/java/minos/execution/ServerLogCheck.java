@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import minos.check.Verdict;
 import minos.cluster.LogLineState;
@@ -14,6 +15,7 @@ import minos.cluster.Roles;
 import minos.cluster.ServerLogFormat;
 import minos.fault.FamilyTrait;
 import minos.fault.FaultRecord;
+import minos.outcome.Finding;
 import minos.outcome.Outcome;
 import minos.outcome.RunCheck;
 import minos.outcome.StoreFailure;
@@ -38,6 +40,7 @@ final class ServerLogCheck {
   private final boolean maySelfRestart;
   private final Map<Long, NodeLogs.Line> firstLeaderClaimByTerm = new HashMap<>();
   private final Map<String, Commit> lastCommitByNode = new HashMap<>();
+  private Optional<Finding> finding = Optional.empty();
 
   /** A commit index, and the line that states it. */
   private record Commit(long index, NodeLogs.Line line) {}
@@ -80,7 +83,16 @@ final class ServerLogCheck {
             line ->
                 isInCheckedRole.test(line.node())
                     && !LogLineState.parse(format, line.text()).isEmpty());
-    return outcome.withCheckResult(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(selection)));
+    Verdict verdict = check.check(logs.verbatimLogs(selection));
+    return check
+        .finding()
+        .map(it -> outcome.withPerformedChecks(RunCheck.SERVER_LOGS).withFindings(List.of(it)))
+        .orElseGet(() -> outcome.withCheckResult(RunCheck.SERVER_LOGS, verdict));
+  }
+
+  /** The violation that the check has found. Its time tells shrinking which faults led to it. */
+  Optional<Finding> finding() {
+    return finding;
   }
 
   /**
@@ -99,6 +111,14 @@ final class ServerLogCheck {
         Optional<String> violation =
             checkSingleLeader(line, fields).or(() -> checkCommitIndex(line, fields));
         if (violation.isPresent()) {
+          OptionalLong nanos = hasTime(line) ? OptionalLong.of(line.nanos()) : OptionalLong.empty();
+          Finding found =
+              Finding.of(RunCheck.SERVER_LOGS, /* isViolation= */ true, List.of(violation.get()));
+          finding =
+              Optional.of(
+                  found.with(
+                      found.signature(),
+                      Finding.Evidence.at(line.node(), nanos, /* report= */ "")));
           return Verdict.invalid(NAME, violation.get());
         }
       }

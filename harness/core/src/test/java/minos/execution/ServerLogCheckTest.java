@@ -83,6 +83,15 @@ class ServerLogCheckTest {
   }
 
   @Test
+  void tell_when_the_violation_happened() {
+    var check = new ServerLogCheck(TEXT, List.of(), false);
+
+    Verdict unused = check.check(List.of(log("n1", "committed 9", "committed 8", "committed 12")));
+
+    assertEquals(20 * SECOND, check.finding().orElseThrow().evidence().nanos().orElseThrow());
+  }
+
+  @Test
   void show_a_commit_index_that_decreases_in_one_log() {
     Verdict verdict = check(TEXT, log("n1", "committed 7", "committed 9", "committed 8"));
 
