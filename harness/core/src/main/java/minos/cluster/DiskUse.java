@@ -68,7 +68,7 @@ public record DiskUse(
           .formatted(node, folders);
     }
     String loss =
-        lost.isPresent()
+        lost.orElse(0) > 0
             ? String.format(Locale.ROOT, ", and lost at least %,d", lost.getAsLong())
             : "";
     String tornNote =
