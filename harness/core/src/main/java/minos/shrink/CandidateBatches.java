@@ -62,11 +62,11 @@ final class CandidateBatches<R> {
 
     /**
      * Passing runs take longest, so those that the deadline has cut off count as passed. But one
-     * that had less time than the quickest failure says nothing.
+     * that had less time than some failure took says nothing.
      */
     int countedRuns() {
-      long quickest = failedRuns().stream().mapToLong(FailedRun::failedAtNanos).min().orElse(0);
-      return startedRuns - (int) abortedNanos.stream().filter(it -> it < quickest).count();
+      long slowest = failedRuns().stream().mapToLong(FailedRun::failedAtNanos).max().orElse(0);
+      return startedRuns - (int) abortedNanos.stream().filter(it -> it < slowest).count();
     }
 
     boolean hasFailure() {

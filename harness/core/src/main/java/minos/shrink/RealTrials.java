@@ -256,7 +256,9 @@ public final class RealTrials<R> implements Trials {
                 it.failed.size() >= failuresNeeded
                     || it.passedRuns > RepeatSearch.REPEATS - failuresNeeded,
             reservedNanos());
-    if (batch.failed.size() < failuresNeeded) {
+    // If the time ends before the last repeat, two failures in two runs are enough.
+    boolean hasOnlyFailed = batch.hasFailure() && batch.passedRuns == 0;
+    if (batch.failed.size() < failuresNeeded && !hasOnlyFailed) {
       return false;
     }
     long nanos = failure.failedAtNanos() + nanosUnderLoad(batch, failure.schedule());

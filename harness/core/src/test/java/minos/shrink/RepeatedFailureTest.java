@@ -52,23 +52,14 @@ class RepeatedFailureTest {
   @ParameterizedTest
   @CsvSource({"0, 10", "600, 5"})
   void counts_a_repeat_that_was_cut_off_as_passed_if_it_had_the_time_to_fail(
-      long failureSeconds, int repeats) {
+      int slowestFailureSeconds, int repeats) {
     AtomicInteger runs = new AtomicInteger();
-    FailedRun<String> failure =
-        new FailedRun<>(
-            WHOLE,
-            ScheduleHistories.allSucceeding(WHOLE),
-            List.of(),
-            List.of(failureSeconds * MadeUpRuns.SECOND),
-            List.of(),
-            "run");
     var batches =
         new CandidateBatches<String>(
             any ->
-                new Ended(
-                    runs.incrementAndGet() % 2 == 0
-                        ? new Ending.Aborted<>("", true)
-                        : new Ending.Failed<>(failure)),
+                runs.incrementAndGet() % 2 == 0
+                    ? new Ended(new Ending.Aborted<>("", true))
+                    : new FailingAt(WHOLE, runs.get() == 1 ? slowestFailureSeconds : 0),
             new Footprint("kv", false, true),
             new TestRunner(1).within(Duration.ofSeconds(LONG)),
             RealTrials.Listener.NONE);
@@ -140,6 +131,23 @@ class RepeatedFailureTest {
 
     assertEquals(2, result.repeated().schedule().faults().size());
     assertEquals(10, result.failedRepeats());
+  }
+
+  @Test
+  void drops_a_fault_if_the_run_failed_twice_without_it_and_the_third_was_cut_off() {
+    AtomicInteger runs = new AtomicInteger();
+
+    RealTrials.Result<String> result =
+        madeUp.shrinkWith(
+            LONG,
+            WHOLE.withFaults(List.of(kill("n1", 4), kill("n2", 5))),
+            false,
+            schedule ->
+                kills(schedule, "n2") && !kills(schedule, "n1") && runs.incrementAndGet() == 3
+                    ? new Ended(new Ending.Aborted<>("", true))
+                    : new Immediate(schedule, it -> kills(it, "n2")));
+
+    assertEquals(1, result.repeated().schedule().faults().size());
   }
 
   @Test
