@@ -9,40 +9,47 @@ import minos.results.FinishedRun;
 import minos.shrink.FailedRun;
 
 /**
- * The rounds of faults in the failed runs of a scenario; all figures are sums.
+ * The rounds in the failed runs of a scenario; all figures are sums.
  *
  * @param failures 0 if the scenario has no faults that repeat
- * @param toFailure the rounds that had begun when the runs failed
+ * @param toFailure the rounds until the runs failed
  * @param whole the rounds after which another began
  * @param wholeNanos the time that those took
+ * @param failureNanos the time until the runs failed
  */
-record MeasuredRounds(int failures, int toFailure, int whole, long wholeNanos) {
-  private static final MeasuredRounds NONE = new MeasuredRounds(0, 0, 0, 0);
+record MeasuredRounds(
+    int failures, double toFailure, int whole, long wholeNanos, long failureNanos) {
+  private static final MeasuredRounds NONE = new MeasuredRounds(0, 0, 0, 0, 0);
 
   static MeasuredRounds of(List<FailedRun<Optional<FinishedRun>>> failedRuns) {
     MeasuredRounds sum = NONE;
     for (FailedRun<Optional<FinishedRun>> failed : failedRuns) {
-      Optional<FinishedRun> run = failed.recording().filter(it -> !it.faults().isEmpty());
+      FinishedRun run = failed.recording().orElseThrow();
       Optional<FaultScript> script =
-          run.flatMap(it -> it.info().test().faults().script()).filter(FaultScript::repeats);
-      if (script.isPresent()) {
-        List<Long> starts =
-            run.orElseThrow().faults().stream().map(FaultRecord::requestedNanos).toList();
-        sum = sum.plusRun(script.get(), starts, failed.loadNanosToFailure());
-      }
+          run.info().test().faults().script().filter(it -> it.repeats() && !run.faults().isEmpty());
+      List<Long> starts = run.faults().stream().map(FaultRecord::requestedNanos).toList();
+      sum =
+          script.isPresent()
+              ? sum.plusRun(script.get(), starts, failed.loadNanosToFailure())
+              : sum.plusRounds(run.rounds());
     }
     return sum;
   }
 
-  /** Beside accepted findings, a run goes on after its failure. */
-  MeasuredRounds plusRun(FaultScript script, List<Long> faultStarts, long failureNanos) {
-    int faultsToFailure = (int) faultStarts.stream().filter(it -> it <= failureNanos).count();
+  /** A run goes on after its failure beside accepted findings, or if only its logs show that. */
+  MeasuredRounds plusRun(FaultScript script, List<Long> faultStarts, long nanosToFailure) {
+    int faultsToFailure = (int) faultStarts.stream().filter(it -> it <= nanosToFailure).count();
     int ended = script.roundsBegun(faultStarts.size()) - 1;
     return new MeasuredRounds(
         failures + 1,
-        toFailure + script.roundsBegun(faultsToFailure),
+        toFailure + Math.max(1, script.roundsInjected(faultsToFailure)),
         whole + ended,
-        wholeNanos + faultStarts.get(ended * script.entries().size()) - faultStarts.getFirst());
+        wholeNanos + faultStarts.get(ended * script.entries().size()) - faultStarts.getFirst(),
+        failureNanos + nanosToFailure);
+  }
+
+  private MeasuredRounds plusRounds(int rounds) {
+    return new MeasuredRounds(failures, toFailure + rounds, whole, wholeNanos, failureNanos);
   }
 
   /**
@@ -50,12 +57,16 @@ record MeasuredRounds(int failures, int toFailure, int whole, long wholeNanos) {
    * a change may put the bug off. A late failure does not ask for more than fit into the load.
    */
   int neededIn(Duration load) {
-    int mean = failures == 0 ? 0 : Math.ceilDiv(toFailure, failures);
-    return Math.clamp(roundsIn(load), mean, 2 * mean);
+    double mean = failures == 0 ? 0 : toFailure / failures;
+    return Math.clamp(roundsIn(load), (int) Math.ceil(mean), (int) Math.ceil(2 * mean));
   }
 
-  /** How many rounds a run of this length has; 0 if no run has shown the length of a round. */
+  /**
+   * How many rounds of faults a run of this length has; 0 if not known. If all runs have failed in
+   * their first round, a round is taken to last until then.
+   */
   int roundsIn(Duration load) {
-    return wholeNanos == 0 ? 0 : (int) (whole * load.toNanos() / wholeNanos);
+    long roundNanos = whole > 0 ? wholeNanos / whole : failureNanos / Math.max(1, failures);
+    return roundNanos == 0 ? 0 : (int) (load.toNanos() / roundNanos);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.Predicate;
 import minos.check.Counterexample;
 import minos.cluster.ClusterFailed;
@@ -54,7 +55,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
    * @param otherFindingCount counts all runs that such a finding has ended
    * @param seenCauses collects the identities under which the bug has shown
    * @param seenBeside collects those of the accepted findings that its runs had, too
-   * @param rounds counts the rounds of all runs, also of those that were cut off
+   * @param roundsWithoutBug counts the rounds of the other runs, also of those that were cut off
    * @param isBesideAccepted whether an accepted finding has shown. It could come first in every
    *     run, so runs no longer end at their first violation
    * @param isMeasuring whether runs measure the rate of the result, which must then stay as it is
@@ -70,7 +71,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       AtomicInteger otherFindingCount,
       Set<Signature> seenCauses,
       Set<Signature> seenBeside,
-      AtomicInteger rounds,
+      DoubleAdder roundsWithoutBug,
       AtomicBoolean isBesideAccepted,
       AtomicBoolean isMeasuring) {
     /**
@@ -119,11 +120,11 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     } catch (ClusterFailed | FileAccessException | RuntimeException e) {
       return new Ending.Aborted<>(String.valueOf(e.getMessage()), execution.isAborted());
     }
-    context.rounds().addAndGet(finished.rounds());
     List<Finding> findings = finished.outcome().distinctFindings();
     Optional<Finding> matchingFinding =
         findings.stream().filter(context.bug()::isShownBy).findFirst();
     if (matchingFinding.isEmpty()) {
+      context.roundsWithoutBug().add(finished.roundsInjected());
       if (findings.isEmpty() || execution.isAborted() || !keepsOtherFinding(finished, findings)) {
         TemporaryResultsFolder.delete(finished.folder());
       }

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.Predicate;
 import minos.check.Checker;
 import minos.check.Limits;
@@ -82,7 +83,7 @@ public final class TimedSearch implements ShrinkSearch {
             new AtomicInteger(),
             ConcurrentHashMap.newKeySet(),
             ConcurrentHashMap.newKeySet(),
-            new AtomicInteger(),
+            new DoubleAdder(),
             new AtomicBoolean(hasAccepted),
             /* isMeasuring= */ new AtomicBoolean());
     this.trials =
@@ -204,23 +205,25 @@ public final class TimedSearch implements ShrinkSearch {
             beforeWeakening,
             () -> {
               context.otherFindingCount().set(0);
-              context.rounds().set(0);
+              context.roundsWithoutBug().reset();
             });
     // A suite has its cases in place of the original test.
     Optional<RealTrials.Result<Optional<FinishedRun>>> floor =
         trials.originalTestIfBetterThan(result).filter(any -> !isForSuite);
     if (floor.isPresent()) {
-      return smallest(floor.get(), /* uncountedRuns= */ 0, /* rounds= */ 0);
+      return smallest(floor.get(), /* uncountedRuns= */ 0, /* countsRounds= */ false);
     }
     boolean countsRounds = result.load().filter(MeasuredLoad::failsMostlyEarly).isEmpty();
     // As in a replay, a run that another finding has ended has neither failed nor passed.
-    return smallest(
-        result, context.otherFindingCount().get(), countsRounds ? context.rounds().get() : 0);
+    return smallest(result, context.otherFindingCount().get(), countsRounds);
   }
 
   private Smallest smallest(
-      RealTrials.Result<Optional<FinishedRun>> result, int uncountedRuns, int rounds) {
+      RealTrials.Result<Optional<FinishedRun>> result, int uncountedRuns, boolean countsRounds) {
     MeasuredRounds measured = MeasuredRounds.of(result.failures());
+    int runs = result.repeats() - uncountedRuns;
+    double allRounds = measured.toFailure() + context.roundsWithoutBug().sum();
+    int rounds = countsRounds ? Math.max(runs, (int) Math.ceil(allRounds)) : 0;
     return new Smallest(
         result.smallest().schedule(),
         result.smallest().recording(),
@@ -231,7 +234,7 @@ public final class TimedSearch implements ShrinkSearch {
             .map(test -> result.sufficientLoad().map(test::withTime).orElse(test))
             .map(it -> LoadMinimum.addTo(it, result.failures(), measured.neededIn(it.time()))),
         result.failedRepeats(),
-        result.repeats() - uncountedRuns,
+        runs,
         rounds,
         rounds == 0 ? 0 : result.sufficientLoad().map(measured::roundsIn).orElse(0),
         List.copyOf(context.seenCauses()),

@@ -20,7 +20,7 @@ class MeasuredRoundsTest {
   private static final long SECOND = 1_000_000_000;
 
   @ParameterizedTest(name = "{0} faults, one a second, and a failure after {1} s")
-  @CsvSource({"2, 3, 1, 0", "11, 11, 8, 10", "11, 4, 4, 10", "25, 25, 10, 10"})
+  @CsvSource({"2, 3, 2, 8", "11, 11, 7, 10", "11, 4, 3, 10", "11, 3, 3, 10", "25, 25, 10, 10"})
   void give_the_least_rounds_of_a_replay_and_those_of_twenty_seconds(
       int faults, int failureSeconds, int least, int inTwentySeconds) {
     var pause =

@@ -46,6 +46,12 @@ public record FinishedRun(
         : Math.max(1, Math.ceilDiv(history.operations().size(), OPERATIONS_PER_ROUND));
   }
 
+  /** See {@link FaultScript#roundsInjected}. */
+  public double roundsInjected() {
+    Optional<FaultScript> script = info.test().faults().script();
+    return script.isPresent() ? script.get().roundsInjected(faults.size()) : rounds();
+  }
+
   /** The last round may be cut short. */
   public int wholeRounds() {
     return Math.max(1, rounds() - 1);

@@ -96,15 +96,17 @@ class FalseFixTest {
 
   private Shrunk measure(Bug bug, int runs) {
     List<Long> failureNanos = new ArrayList<>();
-    int rounds = 0;
+    double rounds = 0;
     for (int run = 0; run < runs; run++) {
       Optional<Integer> failedRound = run(bug, ROUNDS_PER_RUN);
       failedRound.ifPresent(round -> failureNanos.add(round * ROUND.toNanos()));
-      rounds += failedRound.orElse(ROUNDS_PER_RUN);
+      // A failure at the first of ten faults makes the bug look most frequent.
+      rounds += failedRound.map(it -> Math.max(1, it - 0.9)).orElse((double) ROUNDS_PER_RUN);
     }
     int failed = failureNanos.size();
     var load = new MeasuredLoad(LOAD, ROUND.toNanos(), failureNanos, runs - failed);
-    return new Shrunk(failed, runs, load.failsMostlyEarly() ? 0 : rounds, load.sufficient());
+    return new Shrunk(
+        failed, runs, load.failsMostlyEarly() ? 0 : (int) Math.ceil(rounds), load.sufficient());
   }
 
   private boolean isCalledFixed(Shrunk shrunk, Bug bug) {

@@ -229,6 +229,14 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /**
+   * The same, but the last round counts by its share of the faults. A failure often shows just
+   * after the next round has begun, which then had no part in it.
+   */
+  public double roundsInjected(int faults) {
+    return repeats ? (double) faults / entries.size() : 1;
+  }
+
+  /**
    * Whether a run with so many faults lacks some of these rounds. The last one begun is not over.
    */
   public boolean lacksRounds(int faults, int rounds) {
