@@ -75,7 +75,7 @@ class Failure:
             )  # fmt: skip
         return failed_run(found)
 
-    def measure(self, launcher: str, failed: Path, steps: list[str]) -> list[str]:
+    def measure(self, launcher: str, failed: Path, steps: list[str], budget: str) -> list[str]:
         """Works on a copy of the failed run, since shrinking may write into it."""
         results = self.folder / "results"
         shutil.rmtree(results, ignore_errors=True)
@@ -86,7 +86,7 @@ class Failure:
             cells.append(f"replay {self.minos(launcher, 'replay', 'replay', run, *into)}")
         if "shrink" not in steps:
             return cells
-        cells.append(f"shrink {self.minos(launcher, 'shrink', 'shrink', run, '--budget', '90s', *into)}")
+        cells.append(f"shrink {self.minos(launcher, 'shrink', 'shrink', run, '--budget', budget, *into)}")
         scenario = max(results.glob("*/2*/scenario.json"), key=os.path.getmtime, default=None)
         if scenario is None:
             return cells
@@ -123,14 +123,16 @@ def main() -> None:
     parser.add_argument("--minos", default=str(HERE.parents[2] / "minos"), help="the build to measure")
     parser.add_argument("--work", type=Path, required=True, help="keeps the failed runs and all output")
     parser.add_argument("--steps", default="replay,shrink,fresh,confirm")
+    parser.add_argument("--budget", default="90s", help="of shrink, whose own default is 5m")
     parser.add_argument("--busy-loops", type=int, default=0, help="other work on the machine during the steps")
     options = parser.parse_args()
+    steps = options.steps.split(",")
     for name in options.failures:
         failure = Failure.named(name, options.work)
         failure.folder.mkdir(parents=True, exist_ok=True)
         failed = failure.find(options.minos)
         with busy_loops(options.busy_loops):
-            cells = failure.measure(options.minos, failed, options.steps.split(",")) if failed else ["not found"]
+            cells = failure.measure(options.minos, failed, steps, options.budget) if failed else ["not found"]
         print(" | ".join([name, *cells]), flush=True)
 
 
