@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import minos.fault.BuiltInFaultType;
 import minos.fault.DenseUse;
 import minos.fault.schedule.FaultScript;
 
@@ -57,6 +58,11 @@ final class NearestFaults {
       descriptions.putIfAbsent(
           faultsOf(List.of(rounds.getLast()), nearestFirst), "the last faults before the failure");
     }
+    // A bug of recovery needs no other fault, and so short a round repeats far more often.
+    nearestFirst.stream()
+        .filter(NearestFaults::isCrash)
+        .findFirst()
+        .ifPresent(it -> descriptions.putIfAbsent(List.of(it), "the nearest crash alone"));
     for (int count : FAULT_COUNTS) {
       List<FaultScript.Entry> nearest =
           faultsOf(nearestRounds(rounds, nearestFirst, count), nearestFirst);
@@ -72,6 +78,11 @@ final class NearestFaults {
         descriptions.entrySet().stream()
             .map(it -> new Reduction(it.getValue(), load.withFaults(shortenGaps(it.getKey()))));
     return Stream.concat(LuckyCrash.atItsCall(run, loadDuration).stream(), asRecorded).toList();
+  }
+
+  private static boolean isCrash(FaultScript.Entry entry) {
+    return entry.fault().type() == BuiltInFaultType.KILL
+        || entry.fault().type().losesPowerImmediately();
   }
 
   /**

@@ -19,7 +19,7 @@ final class RepeatSearch<R> implements Iterator<Reduction> {
   static final int REPEATS = 2;
 
   /** So many untried candidates come before a run of the original test, which takes longer. */
-  private static final int UNTRIED_IN_A_ROW = 3;
+  private static final int UNTRIED_IN_A_ROW = 4;
 
   private final Candidates<R> candidates;
   private final boolean isGenerated;

@@ -89,6 +89,19 @@ class NearestFaultsTest {
         candidates(chain, List.of(operationAt(18)), List.of()).subList(0, 3));
   }
 
+  @Test
+  void include_the_nearest_crash_alone() {
+    List<FaultScript.Entry> round =
+        List.of(
+            fault(BuiltInFaultType.KILL, 1, 3),
+            fault(BuiltInFaultType.POWER_LOSS, 2, 6),
+            pause(5, 7));
+
+    assertEquals(
+        List.of(List.of(1, 2, 5), List.of(2)),
+        candidates(round, List.of(operationAt(6)), List.of()));
+  }
+
   private static List<List<Integer>> candidates(
       List<FaultScript.Entry> faults, List<Operation> contradiction, List<Long> findingNanos) {
     FailedRun<String> run =
@@ -114,9 +127,11 @@ class NearestFaultsTest {
   }
 
   private static FaultScript.Entry pause(int from, int to) {
+    return fault(BuiltInFaultType.PAUSE, from, to);
+  }
+
+  private static FaultScript.Entry fault(BuiltInFaultType type, int from, int to) {
     return new FaultScript.Entry(
-        Fault.onNodes(BuiltInFaultType.PAUSE, List.of("n" + from)),
-        from * SECOND,
-        OptionalLong.of(to * SECOND));
+        Fault.onNodes(type, List.of("n" + from)), from * SECOND, OptionalLong.of(to * SECOND));
   }
 }

@@ -46,7 +46,7 @@ record RunReplay(
   private static final int TRIES_MIN = 4;
 
   private static final int TRIES_MAX = 12;
-  private static final int ROUNDS_TRIED = 3;
+  private static final int ROUNDS_TRIED = 4;
 
   /** Further tries begin only within this time, so a slow store gets no more than the minimum. */
   private static final Duration TRYING_TIME = Duration.ofMinutes(1);
