@@ -59,9 +59,10 @@ final class NearestFaults {
           faultsOf(List.of(rounds.getLast()), nearestFirst), "the last faults before the failure");
     }
     // A bug of recovery needs no other fault, and so short a round repeats far more often.
+    // A power loss comes first, since it tests more of a fix than a kill.
     nearestFirst.stream()
-        .filter(NearestFaults::isCrash)
-        .findFirst()
+        .filter(it -> isKill(it) || it.fault().type().losesPowerImmediately())
+        .min(Comparator.comparing(NearestFaults::isKill))
         .ifPresent(it -> descriptions.putIfAbsent(List.of(it), "the nearest crash alone"));
     for (int count : FAULT_COUNTS) {
       List<FaultScript.Entry> nearest =
@@ -80,9 +81,8 @@ final class NearestFaults {
     return Stream.concat(LuckyCrash.atItsCall(run, loadDuration).stream(), asRecorded).toList();
   }
 
-  private static boolean isCrash(FaultScript.Entry entry) {
-    return entry.fault().type() == BuiltInFaultType.KILL
-        || entry.fault().type().losesPowerImmediately();
+  private static boolean isKill(FaultScript.Entry entry) {
+    return entry.fault().type() == BuiltInFaultType.KILL;
   }
 
   /**

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each fault hits a node of its own, whose number is the second in which the fault begins. */
 @DisplayName("The faults with which shrinking and replays begin")
@@ -89,16 +91,15 @@ class NearestFaultsTest {
         candidates(chain, List.of(operationAt(18)), List.of()).subList(0, 3));
   }
 
-  @Test
-  void include_the_nearest_crash_alone() {
+  @ParameterizedTest
+  @CsvSource({"KILL, 2", "POWER_LOSS, 1"})
+  void include_the_nearest_power_loss_alone_or_else_the_nearest_kill(
+      BuiltInFaultType earlier, int alone) {
     List<FaultScript.Entry> round =
-        List.of(
-            fault(BuiltInFaultType.KILL, 1, 3),
-            fault(BuiltInFaultType.POWER_LOSS, 2, 6),
-            pause(5, 7));
+        List.of(fault(earlier, 1, 3), fault(BuiltInFaultType.KILL, 2, 6), pause(5, 7));
 
     assertEquals(
-        List.of(List.of(1, 2, 5), List.of(2)),
+        List.of(List.of(1, 2, 5), List.of(alone)),
         candidates(round, List.of(operationAt(6)), List.of()));
   }
 
