@@ -23,6 +23,7 @@ import minos.results.RunInfo;
 import minos.results.Scenario;
 import minos.run.OpScript;
 import minos.systems.InstalledInterpreter;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -49,9 +50,9 @@ class ConfirmingFixTest {
   @TempDir private Path folder = Path.of(".");
 
   @ParameterizedTest
-  @CsvSource({"'', 18, 30", "--times=4, 40, 40"})
+  @CsvSource({"'', 18 18 18 30 30", "--times=4, 40 40 40 40"})
   void shares_the_rounds_among_one_long_and_some_short_runs_unless_it_measures_a_rate(
-      String option, int shortest, int longest) throws Exception {
+      String option, String seconds) throws Exception {
     Scenario scenario =
         roundsOfPauses("--time=40s").with(new Scenario.Measured(20, 14, List.of(), List.of()));
 
@@ -59,7 +60,7 @@ class ConfirmingFixTest {
 
     assertTrue(output.endsWith("fixed\n"), output);
     assertEquals(
-        Stream.of(shortest, shortest, shortest, longest).map(Duration::ofSeconds).toList(),
+        Stream.of(seconds.split(" ")).map(Long::valueOf).map(Duration::ofSeconds).toList(),
         timesOfReplays().stream().sorted().toList());
   }
 
@@ -74,13 +75,34 @@ class ConfirmingFixTest {
     assertTrue(output.replaceAll("\\s+", " ").contains(text), output);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    ", 1, with newly drawn faults: contradiction",
+    "00000000, 0, but they showed another one"
+  })
+  void fails_if_drawn_faults_show_the_bug_that_the_script_misses(
+      @Nullable String finding, int exitCode, String text) throws Exception {
+    minos.run.Test tooShort =
+        rounds("partition-leader", Duration.ofMillis(1), "--time=4s --flaw=RD01");
+
+    String output =
+        replay(exitCode, Scenario.of(tooShort, 10, 10, Optional.ofNullable(finding)), "");
+
+    assertTrue(output.contains(text), output);
+  }
+
   private Scenario roundsOfPauses(String options) throws Exception {
-    minos.run.Test test = testOfRun("--in=sim --nodes=3 --rate=20 " + options);
-    var pause =
+    minos.run.Test test = rounds("pause-leader", Duration.ofSeconds(2), "--rate=20 " + options);
+    return Scenario.of(test, 10, 10, Optional.empty());
+  }
+
+  private minos.run.Test rounds(String fault, Duration length, String options) throws Exception {
+    minos.run.Test test = testOfRun("--in=sim --nodes=3 " + options);
+    var entry =
         new FaultScript.Entry(
-            Fault.byLabel("pause-leader").orElseThrow(), 0, OptionalLong.of(2_000_000_000L));
-    var rounds = Optional.of(new FaultScript("shrunk", List.of(pause), /* repeats= */ true));
-    return Scenario.of(test.with(test.faults().withScript(rounds)), 10, 10, Optional.empty());
+            Fault.byLabel(fault).orElseThrow(), 0, OptionalLong.of(length.toNanos()));
+    var rounds = Optional.of(new FaultScript("shrunk", List.of(entry), /* repeats= */ true));
+    return test.with(test.faults().withScript(rounds));
   }
 
   @Test

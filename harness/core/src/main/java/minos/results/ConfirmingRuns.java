@@ -1,6 +1,9 @@
 package minos.results;
 
 import java.time.Duration;
+import java.util.Optional;
+import minos.run.FaultSelection;
+import minos.run.Test;
 
 /**
  * The runs with which a replay tries to confirm a fix. A scenario lasts long enough for a single
@@ -44,6 +47,23 @@ public record ConfirmingRuns(Duration time, ConfirmationRule rule, PassedReplays
    */
   public static Duration timeOfRun(int number, Duration time) {
     return number == 0 && time.compareTo(FIRST_TIME_MIN) < 0 ? FIRST_TIME_MIN : time;
+  }
+
+  /**
+   * The scenario's kinds of faults, at other times and with other lengths; empty if it has no
+   * script. Half a fix may close only the window that the script happens to hit.
+   */
+  public static Optional<Test> withDrawnFaults(Test scenario) {
+    FaultSelection faults = scenario.faults();
+    // The dense schedule has chosen the nodes itself. Otherwise the user may have limited them.
+    return faults
+        .script()
+        .map(script -> faults.timing().isDense() ? script.typeLabels() : script.labels())
+        .map(names ->
+            scenario
+                .with(faults.withScript(Optional.empty()).withNames(names))
+                .with(scenario.clients().with(scenario.clients().settings().withoutMinimums()))
+                .withTime(FIRST_TIME_MIN));
   }
 
   /** How many runs must pass in all. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import minos.cluster.Deployment;
 import minos.cluster.PowerLossRule;
 import minos.fault.FaultGroups;
+import minos.fault.schedule.FaultScript;
 import minos.json.JsonTrees;
 import minos.run.ClientPlan;
 import minos.run.RunDescription;
@@ -203,12 +204,7 @@ public record Scenario(
     if (test.drawsFaults()) {
       return recorded;
     }
-    List<String> types =
-        test.faults().script().stream()
-            .flatMap(script -> script.entries().stream())
-            .map(entry -> entry.fault().type().label())
-            .distinct()
-            .toList();
+    List<String> types = test.faults().script().map(FaultScript::typeLabels).orElse(List.of());
     RunDescription options =
         recorded.with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
     // The script replaces the schedule. Keep only the dense schedule, since it also adapts the

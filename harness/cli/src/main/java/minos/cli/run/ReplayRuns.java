@@ -41,6 +41,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
   private final List<Job<RunReport, Exception>> active = new ArrayList<>();
   private final Tally tally = new Tally();
   private int started;
+  private Optional<Job<RunReport, Exception>> drawnJob = Optional.empty();
   private Optional<RunFolder> failedRun = Optional.empty();
 
   /**
@@ -52,6 +53,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
    * @param endsAtFailure whether the first violation ends the replay
    * @param isAccepted whether a finding belongs to another bug, which the user has accepted
    * @param showsBeside the accepted findings behind which the failure is known to show
+   * @param drawn starts as the second run
    */
   record Plan(
       IntFunction<RunRequest> requests,
@@ -60,7 +62,15 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
       ToIntFunction<Tally> runsMax,
       boolean endsAtFailure,
       Predicate<Finding> isAccepted,
-      Collection<String> showsBeside) {}
+      Collection<String> showsBeside,
+      Optional<DrawnRun> drawn) {}
+
+  /**
+   * A run with newly drawn faults, which can refute a fix, but has no part in confirming it.
+   *
+   * @param isSameBug whether a finding counts, since such faults may also reach other bugs
+   */
+  record DrawnRun(RunRequest request, Predicate<Finding> isSameBug) {}
 
   /** How the runs have ended. */
   static final class Tally {
@@ -112,13 +122,32 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
 
   @Override
   public Optional<Job<RunReport, Exception>> next(List<Job<RunReport, Exception>> running) {
+    boolean isDrawnNext = started > 0 && plan.drawn().isPresent() && drawnJob.isEmpty();
     if (isDecided()
-        || started >= plan.runsMax().applyAsInt(tally)
-        || tally.passed.runs() + running.size() >= plan.passesNeeded().applyAsInt(tally)
+        || !(isDrawnNext || needsMoreRuns(running))
         || !runner.hasRoom(plan.footprint(), running.size())) {
       return Optional.empty();
     }
-    RunRequest request = plan.requests().apply(started);
+    if (isDrawnNext) {
+      drawnJob = Optional.of(start(plan.drawn().orElseThrow().request()));
+      return drawnJob;
+    }
+    Job<RunReport, Exception> job = start(plan.requests().apply(started));
+    started++;
+    return Optional.of(job);
+  }
+
+  private boolean needsMoreRuns(List<Job<RunReport, Exception>> running) {
+    long mayPass = running.stream().filter(it -> !isDrawn(it)).count();
+    return started < plan.runsMax().applyAsInt(tally)
+        && tally.passed.runs() + mayPass < plan.passesNeeded().applyAsInt(tally);
+  }
+
+  private boolean isDrawn(Job<RunReport, Exception> job) {
+    return drawnJob.equals(Optional.of(job));
+  }
+
+  private Job<RunReport, Exception> start(RunRequest request) {
     // What other runs have tested would change the faults of a test without a script.
     StoreMemory memory =
         request.test().faults().script().isPresent()
@@ -129,9 +158,8 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
             request.with(RunRequest.Mode.SKIP_DETERMINISM_CHECK, started > 0),
             RunListener.NONE,
             memory);
-    started++;
     active.add(run.partOf(() -> RunReportWriter.writeInSeries(run.execute())));
-    return Optional.of(active.getLast());
+    return active.getLast();
   }
 
   @Override
@@ -144,6 +172,10 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     Validity validity = report.outcome().validity();
     List<Finding> findings =
         report.outcome().distinctFindings().stream().filter(plan.isAccepted().negate()).toList();
+    if (isDrawn(job) && findings.stream().noneMatch(plan.drawn().orElseThrow().isSameBug())) {
+      printDrawnPass(report, findings, nanos);
+      return;
+    }
     boolean hasOnlyAccepted = findings.isEmpty() && !report.outcome().findings().isEmpty();
     boolean hasPassed = validity == Validity.VALID || (hasOnlyAccepted && hidesNothing(report));
     String workload = report.test().clients().workload();
@@ -158,7 +190,7 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
                 tally.runs() + 1,
                 validity == Validity.VALID ? "valid" : VerdictLine.verdict(report),
                 Durations.readable(nanos),
-                Paint.harmless(note))
+                (isDrawn(job) ? "with newly drawn faults: " : "") + Paint.harmless(note))
             .stripTrailing());
     if (!findings.isEmpty()) {
       explainIf(
@@ -175,6 +207,19 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
     if (isDecided()) {
       active.forEach(Job::stop);
       failedRun = Optional.of(report.finished().folder());
+    }
+  }
+
+  private void printDrawnPass(RunReport report, List<Finding> otherFindings, long nanos) {
+    console.say(
+        "     newly drawn faults did not show the failure in %s"
+            .formatted(Durations.readable(nanos)));
+    if (!otherFindings.isEmpty()) {
+      console.say(
+          "     but they showed another one, in %s: %s"
+              .formatted(
+                  report.finished().folder().path(),
+                  Paint.harmless(otherFindings.getFirst().title())));
     }
   }
 

@@ -137,7 +137,8 @@ record RunReplay(
                 /* runsMax= */ tries,
                 /* endsAtFailure= */ true,
                 it -> others.entryFor(it, workload).isPresent(),
-                own.stream().map(it -> it.identity(workload).fingerprint()).toList()));
+                own.stream().map(it -> it.identity(workload).fingerprint()).toList(),
+                /* drawn= */ Optional.empty()));
     if (tally.hasViolation()) {
       console.say("it failed again");
       return ExitCode.INVALID;

@@ -102,7 +102,19 @@ record ScenarioReplay(Console console, Scenario scenario, ConfirmingRuns confirm
             soFar -> requestedRuns.orElseGet(soFar.passed::runsMax),
             /* endsAtFailure= */ requestedRuns.isEmpty(),
             isAccepted,
-            scenario.measured().beside()));
+            scenario.measured().beside(),
+            keepsTime ? Optional.empty() : drawnRun(first)));
+  }
+
+  private Optional<ReplayRuns.DrawnRun> drawnRun(RunRequest first) {
+    String workload = first.test().clients().workload();
+    return ConfirmingRuns.withDrawnFaults(first.test())
+        .map(test -> new ReplayRuns.DrawnRun(first.with(test), it -> isSameBug(it, workload)));
+  }
+
+  private boolean isSameBug(Finding finding, String workload) {
+    return isRecordedFinding(finding)
+        || scenario.measured().causes().contains(finding.identity(workload).fingerprint());
   }
 
   /** A scenario of an earlier version has no minimum, but its recorded operations tell one. */
@@ -121,10 +133,7 @@ record ScenarioReplay(Console console, Scenario scenario, ConfirmingRuns confirm
     }
     console.say(summary(tally));
     List<Finding> findings = tally.failures.stream().flatMap(List::stream).toList();
-    if (findings.stream()
-        .noneMatch(it ->
-            isRecordedFinding(it)
-                || scenario.measured().causes().contains(it.identity(workload).fingerprint()))) {
+    if (findings.stream().noneMatch(it -> isSameBug(it, workload))) {
       findings.stream()
           .map(Finding::title)
           .distinct()

@@ -287,6 +287,11 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return distinctFaults().stream().map(NamedFaults::name).toList();
   }
 
+  /** The types of the faults, as {@code --faults} names them. */
+  public List<String> typeLabels() {
+    return entries.stream().map(entry -> entry.fault().type().label()).distinct().toList();
+  }
+
   /** Whether any fault waits for an event, so that actual and scripted times may differ. */
   public boolean hasTriggers() {
     return entries.stream().anyMatch(entry -> entry.trigger().isPresent());
