@@ -78,7 +78,7 @@ class ConfirmingFixTest {
   @ParameterizedTest
   @CsvSource({
     ", 1, with newly drawn faults: contradiction",
-    "00000000, 0, but they showed another one"
+    "00000000, 0, they showed another one"
   })
   void fails_if_drawn_faults_show_the_bug_that_the_script_misses(
       @Nullable String finding, int exitCode, String text) throws Exception {

@@ -211,12 +211,15 @@ final class ReplayRuns implements TestSource<Job<RunReport, Exception>, RunRepor
   }
 
   private void printDrawnPass(RunReport report, List<Finding> otherFindings, long nanos) {
+    String doubt =
+        report.outcome().validity() == Validity.UNKNOWN
+            ? ", but that run is unknown; see " + report.finished().folder().path()
+            : "";
     console.say(
-        "     newly drawn faults did not show the failure in %s"
-            .formatted(Durations.readable(nanos)));
+        "     newly drawn faults did not show the failure in " + Durations.readable(nanos) + doubt);
     if (!otherFindings.isEmpty()) {
       console.say(
-          "     but they showed another one, in %s: %s"
+          "     they showed another one, in %s: %s"
               .formatted(
                   report.finished().folder().path(),
                   Paint.harmless(otherFindings.getFirst().title())));
