@@ -258,7 +258,20 @@ record MissedWriteCause(
             .allMatch(it -> lineage.mayHaveReceived(node, MissingWrite.end(it)));
   }
 
-  Optional<FaultRecord> crashOf(String node) {
+  /** The crash to report: those after which the node still returned the write were harmless. */
+  Optional<FaultRecord> crashThatTookIt(String node) {
+    return laterReads()
+        .filter(it ->
+            MissingWrite.nodeOf(it).equals(node)
+                && MissingWrite.end(it) < wrong.invocation().time()
+                && MissingWrite.shows(it.result(), missing.write()))
+        .map(it -> it.invocation().time())
+        .max(Long::compare)
+        .flatMap(lastSeen -> run.crashOf(node, lastSeen, MissingWrite.end(wrong)))
+        .or(() -> crashOf(node));
+  }
+
+  private Optional<FaultRecord> crashOf(String node) {
     // A crash cannot take what arrives after it, or what the node acknowledges after its restart.
     if (lineage.gotFromClient(node)) {
       long acked = MissingWrite.end(missing.write()) - Lineage.ANSWER_DELAY_NANOS;

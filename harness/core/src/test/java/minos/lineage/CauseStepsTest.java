@@ -55,6 +55,17 @@ class CauseStepsTest {
     assertEquals("", cause.blindSpot());
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', kill", "7 n1 read 1, power-loss"})
+  void names_the_first_crash_after_the_node_last_returned_the_write(String read, String crash) {
+    Cause cause =
+        RunSketch.of("2-4 n1 write 1; 5-6 n1 kill", read, "8-9 n1 power-loss; 10-11 n1 read nil !")
+            .onOneNode()
+            .cause();
+
+    assertEquals("went down: " + crash, detail(cause, Station.WENT_DOWN));
+  }
+
   @Test
   void says_that_a_write_was_refused_only_if_the_history_names_a_node() {
     String noNode = "";
