@@ -33,13 +33,8 @@ public final class ScriptText {
       long gapNanos = entry.startNanos() - previousStart;
       String start = lines.isEmpty() ? "first" : Durations.readable(gapNanos) + " later";
       String trigger = entry.trigger().map(it -> ", " + describeTrigger(it.event())).orElse("");
-      String duration =
-          entry.endNanos().isPresent()
-              ? "for " + Durations.readable(entry.endNanos().getAsLong() - entry.startNanos())
-              : "until the end";
       lines.add(
-          "%s%s: %s, %s"
-              .formatted(start, trigger, describeFault(entry), duration + describeUntil(entry)));
+          "%s%s: %s, %s".formatted(start, trigger, describeFault(entry), describeEnd(entry)));
       previousStart = entry.startNanos();
     }
     if (script.repeats()) {
@@ -48,14 +43,23 @@ public final class ScriptText {
     return lines;
   }
 
+  private static String describeEnd(FaultScript.Entry entry) {
+    if (entry.endNanos().isEmpty()) {
+      return "until the end";
+    }
+    long nanos = entry.endNanos().getAsLong() - entry.startNanos();
+    if (nanos == 0) {
+      return entry.until().isEmpty() ? "healed at once" : describeUntil(entry);
+    }
+    String duration = "for " + Durations.readable(nanos);
+    return entry.until().isEmpty() ? duration : duration + " and " + describeUntil(entry);
+  }
+
   private static String describeUntil(FaultScript.Entry entry) {
-    if (entry.until().isEmpty() || entry.endNanos().isEmpty()) {
-      return "";
-    }
     if (!entry.until().contains(StoreEvent.Kind.LEADER)) {
-      return " and until a write succeeds";
+      return "until a write succeeds";
     }
-    return " and until another node leads"
+    return "until another node leads"
         + (entry.until().contains(StoreEvent.Kind.WRITE) ? " and has taken a write" : "");
   }
 

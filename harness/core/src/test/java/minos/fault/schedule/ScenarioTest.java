@@ -110,6 +110,15 @@ class ScenarioTest {
         ScriptText.describe(new FaultScript("test", List.of(CUT, KILL))));
   }
 
+  @Test
+  void tells_no_length_of_a_fault_that_has_none() {
+    FaultScript.Entry restart = entry("kill-n1", List.of("n1"), 1, 1, "n1");
+
+    assertEquals(
+        List.of("first: kill the leader n1, healed at once"),
+        ScriptText.describe(new FaultScript("test", List.of(restart))));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "rename snap after write, fsync snap after write, rename snap after write",
