@@ -26,6 +26,18 @@ record OutageRound(DenseTargets targets, RoundBuilder steps) {
   /** Some correct servers exit if their disk hangs for much longer. */
   private static final long STALL_NANOS_MAX = 12_000_000_000L;
 
+  /**
+   * How long a node of a slow store (one with long failovers) gets to retry a failed disk write. A
+   * buggy node may continue as if the write had succeeded.
+   */
+  private static final long RETRY_NANOS = 2_000_000_000L;
+
+  /**
+   * Most faults hit one of the first calls of a catch-up. It then begins anew, so the next fault
+   * may reach a later call without another election, which costs a slow store much more.
+   */
+  private static final int REPEATED_CATCH_UPS = 3;
+
   static final Predicate<FaultType> CRASH_AT_CALL =
       type -> type == BuiltInFaultType.CRASH_AT_CALL || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
 
@@ -67,8 +79,24 @@ record OutageRound(DenseTargets targets, RoundBuilder steps) {
   private void crashReturningLeader() {
     RoundStep heal = steps.inject(PARTITION, List.of(targets.leader()));
     steps.awaitElection();
-    RoundStep restart =
-        rejoinWithSyscallFault(List.of(heal), targets.leader(), steps.draw(CRASH_AT_CALL));
+    if (targets.view().hasSlowFailover()) {
+      returnThroughFaults(heal);
+    } else {
+      steps.add(rejoinWithSyscallFault(List.of(heal), targets.leader(), steps.draw(CRASH_AT_CALL)));
+    }
+  }
+
+  /** The former leader has a new term to store, and may need a snapshot. */
+  private void returnThroughFaults(RoundStep heal) {
+    if (steps.nextSeed().flip()) {
+      steps.sleepUntilLogIsTrimmed();
+    }
+    // A node gets past an error, and so has caught up before its restart: only a crash repeats.
+    FaultType first = steps.draw(CRASH_AT_CALL.or(BuiltInFaultType.ERROR_AT_CALL::equals));
+    RoundStep restart = rejoinWithSyscallFault(List.of(heal), targets.leader(), first);
+    for (int i = 0; i < REPEATED_CATCH_UPS && CRASH_AT_CALL.test(first); i++) {
+      restart = strikeNextCatchUp(restart, targets.leader(), steps.draw(CRASH_AT_CALL));
+    }
     steps.add(restart);
   }
 
@@ -134,6 +162,18 @@ record OutageRound(DenseTargets targets, RoundBuilder steps) {
         .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
     steps.add(new RoundStep.AwaitArmedFault());
+    if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().hasSlowFailover()) {
+      steps.add(new RoundStep.Sleep(RETRY_NANOS));
+    }
     return restart;
+  }
+
+  /** Restarts the node behind a partition, or it would catch up before the next fault is armed. */
+  RoundStep strikeNextCatchUp(RoundStep restart, String node, FaultType type) {
+    List<RoundStep> heals =
+        steps.has(PARTITION)
+            ? List.of(restart, steps.inject(PARTITION, List.of(node)))
+            : List.of(restart);
+    return rejoinWithSyscallFault(heals, node, type);
   }
 }

@@ -37,12 +37,6 @@ import minos.fault.schedule.SuccessionPlan.RejoinPoint;
 record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
 
   /**
-   * How long a node of a slow store (one with long failovers) gets to retry a failed disk write. A
-   * buggy node may continue as if the write had succeeded.
-   */
-  private static final long RETRY_NANOS = 2_000_000_000L;
-
-  /**
    * The chance that another system call fault hits the node in its next catch-up. Only slow stores
    * get this, since another round would cost them an election.
    */
@@ -158,23 +152,14 @@ record SuccessionRound(DenseTargets targets, RoundBuilder steps) {
       steps.addAll(heals);
       return;
     }
-    RoundStep restart = rejoinWithSyscallFault(heals, node);
+    OutageRound outage = new OutageRound(targets, steps);
+    RoundStep restart = outage.rejoinWithSyscallFault(heals, node, steps.draw(AT_CALL));
+    steps.runLoadForAtMostElectionTimes(1);
     boolean canRepeat = hasMajorityWithoutNode && targets.view().hasSlowFailover();
     while (canRepeat && steps.percentChance(REPEAT_SYSCALL_FAULT_PERCENT)) {
-      restart = rejoinWithSyscallFault(List.of(restart), node);
+      restart = outage.strikeNextCatchUp(restart, node, steps.draw(AT_CALL));
     }
     steps.add(restart);
-  }
-
-  /** Returns the step that heals the system call fault. */
-  private RoundStep rejoinWithSyscallFault(List<RoundStep> heals, String node) {
-    FaultType type = steps.draw(AT_CALL);
-    RoundStep restart = new OutageRound(targets, steps).rejoinWithSyscallFault(heals, node, type);
-    if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().hasSlowFailover()) {
-      steps.add(new RoundStep.Sleep(RETRY_NANOS));
-    }
-    steps.runLoadForAtMostElectionTimes(1);
-    return restart;
   }
 
   /** Adds a fault that cuts the nodes off, and returns the step that heals it. */

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,27 @@ class OutageRoundTest {
   @Test
   void injects_only_selected_faults() {
     assertEquals(Set.of(RETURN, ELECTION), drawnRounds("partition,crash-at-call", 5));
+  }
+
+  @Test
+  void begins_the_catch_up_of_a_slow_store_anew_after_each_crash_but_not_after_an_error() {
+    StoreView slow = RoundSamples.view(3, /* events= */ Map.of(), 10_000_000_000L);
+    String again = "partition leader, restart, armed crash-at-call leader, stop-partition, ";
+
+    Set<String> rounds =
+        RoundSamples.draw(
+                "partition,crash-at-call,error-at-call",
+                slow,
+                (targets, steps) -> new OutageRound(targets, steps).draw())
+            .map(steps -> RoundSamples.describeSteps(steps, slow))
+            .collect(Collectors.toSet());
+
+    assertEquals(
+        Set.of(
+            RETURN.replace("restart", again.repeat(3) + "restart"),
+            RETURN.replace("crash", "error"),
+            ELECTION),
+        rounds);
   }
 
   private static Set<String> drawnRounds(String selected, int nodes) {
