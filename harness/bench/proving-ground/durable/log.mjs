@@ -1,5 +1,5 @@
 // @ts-check
-// Registers in an append-only log, behind HTTP: log.mjs IP PORT FILE on|off|mostly fatal|ignored
+// Registers in an append-only log, behind HTTP: log.mjs IP PORT FILE on|off|mostly fatal|ignored|postponed
 import { open } from "node:fs/promises";
 import { createServer } from "node:http";
 import { argv } from "node:process";
@@ -9,6 +9,8 @@ const log = await open(file, "a+");
 /** @type {Map<string, string>} */
 const values = new Map();
 let changes = 0;
+let logSize = 0;
+let unwritten = "";
 
 async function recover() {
   const content = await log.readFile();
@@ -18,6 +20,7 @@ async function recover() {
     values.set(key, value);
   }
   await log.truncate(end);
+  logSize = end;
   // After a kill the log may have unsynced records, which clients are about to read.
   if (sync !== "off") await log.datasync();
 }
@@ -27,10 +30,17 @@ async function recover() {
  * @param {string} value empty to delete it
  */
 async function store(key, value) {
+  const records = unwritten + JSON.stringify([key, value]) + "\n";
+  unwritten = "";
   try {
-    await log.appendFile(JSON.stringify([key, value]) + "\n");
+    await log.appendFile(records);
+    logSize += Buffer.byteLength(records);
   } catch (error) {
     if (errors === "fatal") throw error;
+    if (errors === "postponed") {
+      await log.truncate(logSize);
+      unwritten = records;
+    }
   }
   changes += 1;
   if (sync === "on" || (sync === "mostly" && changes % 200 !== 0)) await log.datasync();

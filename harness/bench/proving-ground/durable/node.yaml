@@ -1,5 +1,5 @@
 name: Node.js
-variables: {sync: ["on", "off", mostly], errors: [fatal, ignored]}
+variables: {sync: ["on", "off", mostly], errors: [fatal, ignored, postponed]}
 command: node log.mjs {ip} {client} {data}/log {var.sync} {var.errors}
 ports: [client]
 read: {http: "GET http://{address}:{client}/{key}"}

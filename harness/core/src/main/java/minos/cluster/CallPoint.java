@@ -41,7 +41,7 @@ public record CallPoint(
           "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
               + "hold (?<millis>\\d{1,5}) ms; "
               + "(?<action>kill|power loss|torn write|go on|"
-              + "fail|no space|short write|failed sync)");
+              + "fail|no space|full disk|short write|failed sync)");
 
   /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {
@@ -52,6 +52,8 @@ public record CallPoint(
     FAIL,
     /** The same, but see {@link CallPoint#endsInPowerLoss}. */
     NO_SPACE,
+    /** This write fails with ENOSPC, and so do all later ones to that file, until the restart. */
+    FULL_DISK,
     /** The power fails when only the first page of a write has reached the disk. */
     TORN_WRITE,
     /** A write ends with its first page, and the next write or sync of that file gets ENOSPC. */
@@ -69,7 +71,7 @@ public record CallPoint(
 
     /** Whether the server gets an error, after which it may exit. */
     public boolean fails() {
-      return this == FAIL || this == NO_SPACE || this == SHORT_WRITE || this == FAILED_SYNC;
+      return !kills() && this != GO_ON;
     }
 
     public boolean cutsWrite() {
@@ -81,7 +83,7 @@ public record CallPoint(
       return switch (this) {
         case KILL, POWER_LOSS, GO_ON -> true;
         case FAIL, NO_SPACE -> NEEDS_SPACE.matcher(kind).lookingAt();
-        case TORN_WRITE, SHORT_WRITE -> kind.startsWith("write ");
+        case FULL_DISK, TORN_WRITE, SHORT_WRITE -> kind.startsWith("write ");
         case FAILED_SYNC -> kind.startsWith("fsync ");
       };
     }

@@ -24,6 +24,7 @@ public record ErrorPath(String point, Answer answer) implements Comparable<Error
     TORN_WRITE(Action.TORN_WRITE),
     SHORT_WRITE(Action.SHORT_WRITE),
     NO_SPACE(Action.FAIL),
+    FULL_DISK(Action.FULL_DISK),
     /** Before the call, so a power loss at the next one covers the state after it. */
     POWER_LOSS(Action.POWER_LOSS),
     KILL_AFTER(Action.KILL),

@@ -310,7 +310,7 @@ public enum BuiltInFaultType implements FaultType {
       case KILL -> CRASH_AT_CALL;
       case POWER_LOSS, TORN_WRITE -> POWER_LOSS_AT_CALL;
       case GO_ON -> STALL_AT_CALL;
-      case FAIL, NO_SPACE, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
+      case FAIL, NO_SPACE, FULL_DISK, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
     };
   }
 

@@ -91,7 +91,8 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
           case TORN_WRITE, SHORT_WRITE -> BuiltInFaultType.KILL;
           // The kill after the previous call has left the same files, and had its power loss.
           case KILL_BEFORE -> BuiltInFaultType.STOP;
-          case FAILED_SYNC, NO_SPACE, POWER_LOSS, KILL_AFTER -> BuiltInFaultType.POWER_LOSS;
+          case FAILED_SYNC, NO_SPACE, FULL_DISK, POWER_LOSS, KILL_AFTER ->
+              BuiltInFaultType.POWER_LOSS;
         };
     return Stream.of(preferred, BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL)
         .filter(type -> targets.isSelectedFor(aim.node(), type))

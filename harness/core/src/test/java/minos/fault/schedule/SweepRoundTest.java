@@ -36,7 +36,7 @@ class SweepRoundTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FAILED_SYNC", "SHORT_WRITE", "NO_SPACE"})
+  @EnumSource(names = {"FAILED_SYNC", "SHORT_WRITE", "NO_SPACE", "FULL_DISK"})
   void cuts_off_the_other_holder_before_the_struck_replica_returns(Answer error) {
     assertEquals(
         Set.of(

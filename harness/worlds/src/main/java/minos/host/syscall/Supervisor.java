@@ -48,6 +48,9 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** The file that a short write has filled; its next write or sync fails. */
   private Optional<Path> fullFile = Optional.empty();
 
+  /** The file to which no write succeeds any more, so that no retry makes up for a failed one. */
+  private Optional<Path> unwritableFile = Optional.empty();
+
   /** The file whose next write would make up for its failed sync, and so is not answered. */
   private Optional<Path> stalledFile = Optional.empty();
 
@@ -103,6 +106,7 @@ public abstract sealed class Supervisor implements AutoCloseable
     lastCallByFilePattern.clear();
     points.beforeStart();
     fullFile = Optional.empty();
+    unwritableFile = Optional.empty();
     stalledFile = Optional.empty();
     awaitsPowerLoss = false;
     listener = Optional.of(new CallListener(socket, this::receive));
@@ -168,11 +172,13 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   /**
-   * A sync fails, too. So a server that overlooks the short count, but checks its sync,
-   * acknowledges nothing.
+   * After a short write, a sync fails, too. So a server that overlooks the short count, but checks
+   * its sync, acknowledges nothing.
    */
   private boolean needsSpaceInFullFile(FileCall call) {
-    return fullFile.equals(Optional.of(call.file())) && (call.isWrite() || call.isSync());
+    Optional<Path> file = Optional.of(call.file());
+    return (fullFile.equals(file) && (call.isWrite() || call.isSync()))
+        || (unwritableFile.equals(file) && call.isWrite());
   }
 
   /** The answers that a fault can give to a call on a data file. */
@@ -227,6 +233,9 @@ public abstract sealed class Supervisor implements AutoCloseable
         recordFailedSync(call, fileCall);
         call.completeWith(EIO);
       } else {
+        if (action == Action.FULL_DISK) {
+          unwritableFile = Optional.of(fileCall.file());
+        }
         call.completeWith(ENOSPC);
       }
     }

@@ -90,6 +90,18 @@ class ErrorAnswersTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"no space, E28 1 9 1, o*4000 y*9", "full disk, E28 1 E28 1, o*4000"})
+  void refuses_one_write_or_also_the_later_ones(String answer, String results, String content)
+      throws Exception {
+    try (ProcessSupervisor supervisor = supervisor()) {
+      String fault = "before 'write a after fsync'; hold 0 ms; " + answer;
+
+      assertEquals(results, strike(supervisor, "0", fault, "n w 'x', 9; n s_; n w 'y', 9; n s_"));
+      assertEquals(content, SupervisedScripts.tree(data).get("a"));
+    }
+  }
+
   @Test
   void forgives_a_failed_sync_if_the_server_exits() throws Exception {
     try (ProcessSupervisor supervisor = supervisor()) {
