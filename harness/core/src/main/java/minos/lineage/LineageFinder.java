@@ -192,7 +192,8 @@ final class LineageFinder {
               || (Set.of(Cause.Kind.ACKED_UNSYNCED, Cause.Kind.LEADER_LACKED_IT).contains(kind)
                   && lineage.certainlyHad(node));
       discard
-          .or(() -> cause.crashThatTookIt(node).filter(any -> crashMatters).map(it -> wentDown(node, it)))
+          .or(() ->
+              cause.crashThatTookIt(node).filter(any -> crashMatters).map(it -> wentDown(node, it)))
           .ifPresent(steps::add);
     }
     if (kind == Cause.Kind.SKIPPED) {

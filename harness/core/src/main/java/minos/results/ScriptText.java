@@ -33,8 +33,7 @@ public final class ScriptText {
       long gapNanos = entry.startNanos() - previousStart;
       String start = lines.isEmpty() ? "first" : Durations.readable(gapNanos) + " later";
       String trigger = entry.trigger().map(it -> ", " + describeTrigger(it.event())).orElse("");
-      lines.add(
-          "%s%s: %s, %s".formatted(start, trigger, describeFault(entry), describeEnd(entry)));
+      lines.add("%s%s: %s, %s".formatted(start, trigger, describeFault(entry), describeEnd(entry)));
       previousStart = entry.startNanos();
     }
     if (script.repeats()) {

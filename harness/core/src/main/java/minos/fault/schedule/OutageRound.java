@@ -91,10 +91,12 @@ record OutageRound(DenseTargets targets, RoundBuilder steps) {
     if (steps.nextSeed().flip()) {
       steps.sleepUntilLogIsTrimmed();
     }
-    // A node gets past an error, and so has caught up before its restart: only a crash repeats.
-    FaultType first = steps.draw(CRASH_AT_CALL.or(BuiltInFaultType.ERROR_AT_CALL::equals));
+    Predicate<FaultType> error = BuiltInFaultType.ERROR_AT_CALL::equals;
+    boolean getsError = steps.has(error) && steps.nextSeed().flip();
+    FaultType first = steps.draw(getsError ? error : CRASH_AT_CALL);
     RoundStep restart = rejoinWithSyscallFault(List.of(heal), targets.leader(), first);
-    for (int i = 0; i < REPEATED_CATCH_UPS && CRASH_AT_CALL.test(first); i++) {
+    // A node gets past an error, and so has caught up before its restart.
+    for (int i = 0; i < REPEATED_CATCH_UPS && !getsError; i++) {
       restart = strikeNextCatchUp(restart, targets.leader(), steps.draw(CRASH_AT_CALL));
     }
     steps.add(restart);

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import minos.cluster.CallPoint;
 import minos.cluster.StoreEvent.Kind;
-import minos.fault.BuiltInFaultType;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 import minos.fault.schedule.SuccessionPlan.Lag;
