@@ -47,7 +47,7 @@ final class LineageFinder {
     Optional<MissingWrite> missing =
         MissingWrite.in(counterexample, run.hasUniqueValues() ? run.history() : List.of())
             .filter(it -> run.hasUniqueValues() || run.markOf(it.write()).isPresent());
-    return refusedWrite()
+    return refusedWrite(counterexample)
         .or(() -> repeatedWrite(missing))
         .or(this::repeatedEnqueue)
         .or(() -> OvertakenCas.in(counterexample, run, this::lineageOf).map(this::overtakenCas))
@@ -58,17 +58,22 @@ final class LineageFinder {
 
   /** The writes whose values the wrong answer has. */
   private Stream<Operation> shownWrites() {
-    return run.onObjectOf(wrong)
-        .filter(
-            it -> run.hasUniqueValues() && MissingWrite.isWrite(it) && MissingWrite.saw(wrong, it));
+    return run.onObjectOf(wrong).filter(this::isShown);
   }
 
-  private Optional<Cause> refusedWrite() {
-    return shownWrites()
-        .filter(Operation::isFailed)
+  private boolean isShown(Operation write) {
+    return run.hasUniqueValues() && MissingWrite.isWrite(write) && MissingWrite.saw(wrong, write);
+  }
+
+  private Optional<Cause> refusedWrite(Counterexample counterexample) {
+    // The operations of ballast are only in the counterexample.
+    List<Operation> known =
+        Stream.concat(run.onObjectOf(wrong), counterexample.core().stream()).toList();
+    return known.stream()
+        .filter(it -> it.isFailed() && isShown(it))
         // A compare-and-set may report a success without ever having found the value.
         .filter(write ->
-            run.history().stream()
+            Stream.concat(run.history().stream(), known.stream())
                 .anyMatch(it -> it.isOk() && !it.f().equals("cas") && MissingWrite.saw(it, write)))
         .findFirst()
         .map(write -> {
