@@ -41,7 +41,7 @@ public record CallPoint(
           "(?<timing>restart; |armed; |)(?<side>before|after) '(?<kind>.{1,400})'; "
               + "hold (?<millis>\\d{1,5}) ms; "
               + "(?<action>kill|power loss|torn write|go on|"
-              + "fail|no space|full disk|short write|failed sync)");
+              + "fail|no space|full disk|short write|failed sync|io error)");
 
   /** What happens after the calling thread was held for {@code holdMillis}. */
   public enum Action {
@@ -59,7 +59,12 @@ public record CallPoint(
     /** A write ends with its first page, and the next write or sync of that file gets ENOSPC. */
     SHORT_WRITE,
     /** A sync fails with EIO. Its pages stay readable, but no later sync writes them. */
-    FAILED_SYNC;
+    FAILED_SYNC,
+    /**
+     * A sync fails with EIO, but its pages are not lost, and nothing overwrites them before the
+     * kill. So a refused write can come back.
+     */
+    IO_ERROR;
 
     public boolean kills() {
       return this == KILL || losesPower();
@@ -74,6 +79,11 @@ public record CallPoint(
       return !kills() && this != GO_ON;
     }
 
+    /** Whether this adds to the other errors only at a call that the server makes for clients. */
+    public boolean needsWaitingClient() {
+      return this == FULL_DISK || this == IO_ERROR;
+    }
+
     public boolean cutsWrite() {
       return this == TORN_WRITE || this == SHORT_WRITE;
     }
@@ -84,7 +94,7 @@ public record CallPoint(
         case KILL, POWER_LOSS, GO_ON -> true;
         case FAIL, NO_SPACE -> NEEDS_SPACE.matcher(kind).lookingAt();
         case FULL_DISK, TORN_WRITE, SHORT_WRITE -> kind.startsWith("write ");
-        case FAILED_SYNC -> kind.startsWith("fsync ");
+        case FAILED_SYNC, IO_ERROR -> kind.startsWith("fsync ");
       };
     }
 
@@ -141,8 +151,8 @@ public record CallPoint(
   }
 
   /**
-   * Whether healing cuts the power of a server that has gone on after the error. One of the two
-   * errors of a sync ends in a kill, which brings back a write that the server has refused.
+   * Whether healing cuts the power of a server that has gone on after the error. The other errors
+   * of a sync end in a kill, which brings back a write that the server has refused.
    */
   public boolean endsInPowerLoss() {
     return action == Action.FAILED_SYNC

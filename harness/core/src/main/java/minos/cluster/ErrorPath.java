@@ -25,6 +25,7 @@ public record ErrorPath(String point, Answer answer) implements Comparable<Error
     SHORT_WRITE(Action.SHORT_WRITE),
     NO_SPACE(Action.FAIL),
     FULL_DISK(Action.FULL_DISK),
+    IO_ERROR(Action.IO_ERROR),
     /** Before the call, so a power loss at the next one covers the state after it. */
     POWER_LOSS(Action.POWER_LOSS),
     KILL_AFTER(Action.KILL),

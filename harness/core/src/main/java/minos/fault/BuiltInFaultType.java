@@ -272,6 +272,7 @@ public enum BuiltInFaultType implements FaultType {
               CallPoint.Action.FAIL,
               "fails one write, sync, creation or rename of a file (ENOSPC); restarted later")
           .notSelectedWithFamily()
+          .provokes(BugClass.NARROW_WINDOWS, BugClass.FAILING_DISKS)
           .denseWeight(2));
 
   /** Cached, since a hunt looks faults up by name hundreds of times per generated test. */
@@ -310,7 +311,7 @@ public enum BuiltInFaultType implements FaultType {
       case KILL -> CRASH_AT_CALL;
       case POWER_LOSS, TORN_WRITE -> POWER_LOSS_AT_CALL;
       case GO_ON -> STALL_AT_CALL;
-      case FAIL, NO_SPACE, FULL_DISK, SHORT_WRITE, FAILED_SYNC -> ERROR_AT_CALL;
+      case FAIL, NO_SPACE, FULL_DISK, SHORT_WRITE, FAILED_SYNC, IO_ERROR -> ERROR_AT_CALL;
     };
   }
 

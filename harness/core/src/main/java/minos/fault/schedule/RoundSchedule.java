@@ -130,7 +130,12 @@ record RoundSchedule(
         isWrite || await.event() == StoreEvent.Kind.UNSYNCED_WRITE
             ? waits.startNanos()
             : position.lastActionNanos();
-    boolean needsNewlyInvokedWrite = isWrite && await.purpose() != RoundStep.Purpose.TRIGGER;
+    boolean takesAnyAnswer = await.purpose() == RoundStep.Purpose.ANY_ANSWER;
+    if (takesAnyAnswer && view.hasSeen(StoreEvent.Kind.FAILED_WRITE, sinceNanos)) {
+      return withPosition(position.afterWait(/* event= */ Optional.empty())).next(nanos);
+    }
+    boolean needsNewlyInvokedWrite =
+        isWrite && !takesAnyAnswer && await.purpose() != RoundStep.Purpose.TRIGGER;
     // In virtual time, the election that has triggered an action has the same instant as the
     // action.
     long earliestNanos = await.event() == StoreEvent.Kind.LEADER ? sinceNanos + 1 : sinceNanos;
@@ -140,7 +145,8 @@ record RoundSchedule(
             : view.hasSeen(await.event(), earliestNanos);
     long deadline = waits.deadline(await);
     if (!occurred && nanos < deadline) {
-      return new Next.WaitForEvent(await.event(), deadline, this);
+      long wakeNanos = takesAnyAnswer ? Math.min(deadline, nanos + POLL_NANOS) : deadline;
+      return new Next.WaitForEvent(await.event(), wakeNanos, this);
     }
     boolean hasMajorityStalled = !occurred && await.purpose() == RoundStep.Purpose.MAJORITY;
     if (hasMajorityStalled && view.hasConnectedLeader()) {

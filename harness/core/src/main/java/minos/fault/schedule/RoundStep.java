@@ -18,6 +18,8 @@ sealed interface RoundStep {
     TRIGGER,
     /** An answer that a fault could turn into a contradiction. */
     WEAK_MOMENT,
+    /** The end of a write that is under way, which may also be a refusal or a timeout. */
+    ANY_ANSWER,
 
     /** Like TRIGGER, but after isolating the leader, so the wait measures an election. */
     ELECTION,

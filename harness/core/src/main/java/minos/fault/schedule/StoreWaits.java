@@ -42,7 +42,7 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   private long timeoutNanos(RoundStep.Await await) {
     return switch (await.purpose()) {
       case START -> Math.max(2 * view.failoverNanos(), STARTUP_TIMEOUT_NANOS);
-      case MAJORITY -> view.failoverNanos();
+      case MAJORITY, ANY_ANSWER -> view.failoverNanos();
       case WEAK_MOMENT -> 2 * loadUnitNanos();
 
       case RECOVERY -> 2 * view.failoverNanos();

@@ -70,9 +70,7 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
             cutsPower ? point.withAction(CallPoint.Action.NO_SPACE) : point);
     if (!action.kills()) {
       steps.add(new RoundStep.Sleep(SETTLE_NANOS));
-      // A correct server may exit or refuse writes now, so this does not wait long.
-      steps.await(
-          Kind.WRITE, targets.roles().nodeCount() == 1 ? Purpose.TRIGGER : Purpose.WEAK_MOMENT);
+      steps.await(Kind.WRITE, purposeAfter(aim.answer()));
     }
     Optional<FaultType> crash = lastCrash(aim);
     if (!restartsTwice || crash.isEmpty()) {
@@ -83,6 +81,17 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
     return steps.inject(crash.get(), (now, type) -> now.onNodes(type, List.of(aim.node())));
   }
 
+  /**
+   * A correct server may exit or refuse writes after an error, so the wait is short. But on a full
+   * disk, a server may retry for seconds before it gives up and acknowledges the write.
+   */
+  private Purpose purposeAfter(Answer error) {
+    if (error == Answer.FULL_DISK) {
+      return Purpose.ANY_ANSWER;
+    }
+    return targets.roles().nodeCount() == 1 ? Purpose.TRIGGER : Purpose.WEAK_MOMENT;
+  }
+
   /** A power loss, if it is selected, and nothing else serves better. */
   private Optional<FaultType> lastCrash(Aim aim) {
     FaultType preferred =
@@ -91,7 +100,7 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
           case TORN_WRITE, SHORT_WRITE -> BuiltInFaultType.KILL;
           // The kill after the previous call has left the same files, and had its power loss.
           case KILL_BEFORE -> BuiltInFaultType.STOP;
-          case FAILED_SYNC, NO_SPACE, FULL_DISK, POWER_LOSS, KILL_AFTER ->
+          case FAILED_SYNC, NO_SPACE, FULL_DISK, IO_ERROR, POWER_LOSS, KILL_AFTER ->
               BuiltInFaultType.POWER_LOSS;
         };
     return Stream.of(preferred, BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL)

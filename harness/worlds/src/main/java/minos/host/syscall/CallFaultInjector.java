@@ -104,7 +104,7 @@ public final class CallFaultInjector implements SystemCalls {
       case GO_ON -> // a stall: the call proceeds after a delay
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
-      case FAIL, NO_SPACE, FULL_DISK, SHORT_WRITE, FAILED_SYNC -> {
+      case FAIL, NO_SPACE, FULL_DISK, SHORT_WRITE, FAILED_SYNC, IO_ERROR -> {
         keepCallBlocked(trap, point);
         answerCall(trap, point.action());
         waitFor(serverStart, CALL_TIMEOUT);

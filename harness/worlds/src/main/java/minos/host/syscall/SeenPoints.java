@@ -83,8 +83,7 @@ final class SeenPoints {
     return action.appliesTo(point)
         && (!action.cutsWrite() || canCutWrites(point))
         && (action != CallPoint.Action.FAILED_SYNC || canFailSyncs)
-        // It differs from a single error only if the server writes there again.
-        && (action != CallPoint.Action.FULL_DISK || occasions.get(point) == Occasion.REPEATEDLY);
+        && (!action.needsWaitingClient() || occasions.get(point) == Occasion.REPEATEDLY);
   }
 
   /** The points that the server keeps coming back to, sorted. */

@@ -232,6 +232,9 @@ public abstract sealed class Supervisor implements AutoCloseable
         stalledFile = Optional.of(fileCall.file()).filter(any -> wouldAppendRepair(fileCall));
         recordFailedSync(call, fileCall);
         call.completeWith(EIO);
+      } else if (action == Action.IO_ERROR) {
+        stalledFile = Optional.of(fileCall.file());
+        call.completeWith(EIO);
       } else {
         if (action == Action.FULL_DISK) {
           unwritableFile = Optional.of(fileCall.file());

@@ -78,15 +78,28 @@ class ErrorAnswersTest {
     }
   }
 
-  @Test
-  void has_no_space_for_a_sync_once_and_loses_nothing_by_that() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"no space, E28 1", "io error, E5 1"})
+  void refuses_a_sync_once_and_loses_nothing_by_that(String answer, String results)
+      throws Exception {
     try (ProcessSupervisor supervisor = supervisor()) {
-      String fault = "before 'fsync a after write'; hold 0 ms; no space";
+      String fault = "before 'fsync a after write'; hold 0 ms; " + answer;
 
-      assertEquals("E28 1", strike(supervisor, "0", fault, "w 'x', 5000; n s_; n s_"));
+      assertEquals(results, strike(supervisor, "0", fault, "w 'x', 5000; n s_; n s_"));
       WatchedData.PowerLoss unused = supervisor.dropUnsynced(Optional.empty());
 
       assertEquals("o*4000 x*5000", SupervisedScripts.tree(data).get("a"));
+    }
+  }
+
+  @Test
+  void lets_nothing_overwrite_the_pages_of_an_io_error() throws Exception {
+    try (ProcessSupervisor supervisor = supervisor()) {
+      String fault = "before 'fsync a after write'; hold 0 ms; io error";
+      String calls = "w 'x', 9; n s_; sysseek F, 4000, 0; alarm 1; n w 'y', 9";
+
+      assertEquals("E5", strike(supervisor, "0", fault, calls));
+      assertEquals("o*4000 x*9", SupervisedScripts.tree(data).get("a"));
     }
   }
 
