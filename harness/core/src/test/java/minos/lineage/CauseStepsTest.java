@@ -67,6 +67,16 @@ class CauseStepsTest {
   }
 
   @Test
+  void follows_a_refused_write_of_ballast_which_is_not_in_the_history() {
+    RunSketch ballast = RunSketch.of("1-2 n1 write 1; 3-4 n1 write 2 fail; 10-11 n1 read 2 !");
+    RunSketch run = RunSketch.of("1-2 n1 write 7 on-y");
+
+    Cause cause = LineageFinder.causeOf(ballast.counterexample(), run.facts(), run.sight());
+
+    assertEquals(Cause.Kind.REFUSED_WRITE_APPLIED, cause.kind());
+  }
+
+  @Test
   void says_that_a_write_was_refused_only_if_the_history_names_a_node() {
     String noNode = "";
     String events = "2-4 %s write 1 fail; 10-11 n2 read 1 !";

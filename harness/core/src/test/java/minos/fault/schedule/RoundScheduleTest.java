@@ -15,6 +15,8 @@ import minos.fault.schedule.FaultSchedule.Next;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A fault that waits for an armed fault or an election")
 class RoundScheduleTest {
@@ -37,6 +39,15 @@ class RoundScheduleTest {
 
     assertInstanceOf(Next.WaitForEvent.class, nextAfter(wait, Kind.LEADER, ARMED_NANOS));
     assertInstanceOf(Next.Begin.class, nextAfter(wait, Kind.LEADER, ARMED_NANOS + 1));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WRITE", "FAILED_WRITE"})
+  void takes_a_refusal_as_an_answer_too_but_no_earlier_one(Kind answer) {
+    RoundStep wait = new RoundStep.Await(Kind.WRITE, RoundStep.Purpose.ANY_ANSWER);
+
+    assertInstanceOf(Next.WaitForEvent.class, nextAfter(wait, answer, NOW_NANOS - 1));
+    assertInstanceOf(Next.Begin.class, nextAfter(wait, answer, NOW_NANOS));
   }
 
   private static Optional<FaultTrigger> triggerAfterCallAt(long callNanos) {

@@ -14,6 +14,7 @@ import minos.cluster.ErrorPath;
 import minos.cluster.ErrorPath.Answer;
 import minos.cluster.SeenErrorPath;
 import minos.cluster.SeenErrorPath.Occasion;
+import minos.cluster.StoreEvent;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultType;
@@ -36,7 +37,7 @@ class SweepRoundTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FAILED_SYNC", "SHORT_WRITE", "NO_SPACE", "FULL_DISK"})
+  @EnumSource(names = {"FAILED_SYNC", "SHORT_WRITE", "NO_SPACE", "FULL_DISK", "IO_ERROR"})
   void cuts_off_the_other_holder_before_the_struck_replica_returns(Answer error) {
     assertEquals(
         Set.of(
@@ -87,6 +88,16 @@ class SweepRoundTest {
     CallPoint fault = firstFault(FAULTS, List.of(path(Answer.NO_SPACE, 0, 0)));
 
     assertEquals(cutsPower, fault.withKind(kind).endsInPowerLoss());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FULL_DISK, true", "NO_SPACE, false"})
+  void keeps_only_a_full_disk_until_a_client_has_an_answer(Answer error, boolean waits) {
+    List<RoundStep> steps = draw(FAULTS, view(1, "n1", path(error, 0, 0))).toList().getFirst();
+
+    assertEquals(
+        waits,
+        steps.contains(new RoundStep.Await(StoreEvent.Kind.WRITE, RoundStep.Purpose.ANY_ANSWER)));
   }
 
   @Test
