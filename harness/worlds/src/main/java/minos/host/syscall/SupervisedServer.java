@@ -65,7 +65,9 @@ public final class SupervisedServer implements Saboteur {
     callInjector.release(); // a thread that is blocked at a system call cannot be paused
     supervisor.expectPowerLoss();
     Polling.pause(DELAY_BEFORE_STALL);
-    node.pause();
+    if (!supervisor.holdsWrites()) {
+      node.pause();
+    }
     try {
       supervisor.stallSyncs(WallClock.now().minus(RECENT_CHANGE_WINDOW));
     } catch (IOException e) {

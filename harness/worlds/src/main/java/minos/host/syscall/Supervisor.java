@@ -51,7 +51,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** The file to which no write succeeds any more, so that no retry makes up for a failed one. */
   private Optional<Path> unwritableFile = Optional.empty();
 
-  /** The file whose next write would make up for its failed sync, and so is not answered. */
+  /** The file whose next write would hide what its failed sync has left, and so is not answered. */
   private Optional<Path> stalledFile = Optional.empty();
 
   /** After a torn write, no call is answered: another thread could append behind its first part. */
@@ -165,6 +165,11 @@ public abstract sealed class Supervisor implements AutoCloseable
     if (!isHeld) {
       answer.run();
     }
+  }
+
+  /** Whether a write may be waiting for the end of the server, which then cannot be paused. */
+  synchronized boolean holdsWrites() {
+    return stalledFile.isPresent();
   }
 
   private boolean waitsForPowerLoss(FileCall call) {
