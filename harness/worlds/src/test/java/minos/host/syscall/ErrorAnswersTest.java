@@ -93,6 +93,18 @@ class ErrorAnswersTest {
   }
 
   @Test
+  void pauses_no_server_that_may_be_waiting_in_a_write() throws Exception {
+    try (ProcessSupervisor supervisor = supervisor()) {
+      assertEquals("E5", strike(supervisor, "0", FAILED_SYNC, "w 'x', 50; n s_"));
+      ScriptServer unpausable = new ScriptServer(LocalProgram.of("true").start());
+
+      new SupervisedServer(unpausable, supervisor).pauseAndStall();
+
+      assertTrue(supervisor.isStalled());
+    }
+  }
+
+  @Test
   void lets_nothing_overwrite_the_pages_of_an_io_error() throws Exception {
     try (ProcessSupervisor supervisor = supervisor()) {
       String fault = "before 'fsync a after write'; hold 0 ms; io error";
