@@ -87,16 +87,11 @@ final class CaseRunFactory {
     }
   }
 
-  /**
-   * Creates a run.
-   *
-   * @param mayNeedPeers whether a case of one node is skipped if the store does not serve alone
-   */
   Job<CaseRunResult, Exception> create(
       ScheduledRun run,
       List<CaseRunResult> earlierAttempts,
       StoreMemory memory,
-      boolean mayNeedPeers)
+      LocalCaseRun.Skippable skippable)
       throws FileAccessException, BadArguments {
     SuiteCase testCase = run.effectiveCase();
     var started = new StartedRuns.Entry(run.index(), folder.startedRuns().file());
@@ -106,7 +101,7 @@ final class CaseRunFactory {
       boolean endsEarly = run.endsAtViolation() && !testCase.isSimulated();
       return new LocalCaseRun(
           endsEarly ? request.with(request.test().with(RunOptions.FAIL_FAST, true)) : request,
-          mayNeedPeers,
+          skippable,
           memory,
           parser.repeatCommandBuilder(),
           started);

@@ -2,6 +2,7 @@ package minos.cli.suite;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import minos.cli.ci.CaseRunResultFactory;
 import minos.cli.options.ShortRepeatCommand;
@@ -33,13 +34,19 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
   /** Whether this tries a store of several nodes as one, which it need not support. */
   private final boolean isOptionalSingleNode;
 
+  /** Whether this tries a counter as a set: a description has 'read' and 'add' for either. */
+  private final boolean isOptionalSet;
+
   private final AtomicBoolean wasStopped = new AtomicBoolean();
 
   private final RealTime clock = new RealTime();
 
+  /** Whether a case is skipped if the store turns out not to serve in that way. */
+  record Skippable(boolean asSingleNode, boolean asSet) {}
+
   LocalCaseRun(
       RunRequest request,
-      boolean mayNeedPeers,
+      Skippable skippable,
       StoreMemory memory,
       ShortRepeatCommand repeatCommands,
       StartedRuns.Entry started) {
@@ -48,10 +55,14 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
     this.system = request.system();
     this.memory = memory;
     this.isOptionalSingleNode =
-        mayNeedPeers
+        skippable.asSingleNode()
             && request.test().deployment().nodes() == 1
             && system.hasPeers()
             && system.definedNodes().isEmpty();
+    this.isOptionalSet =
+        skippable.asSet()
+            && request.test().clients().workload().equals("set")
+            && system.workload().equals(Optional.of("counter"));
 
     RunListener startupListener =
         new RunListener() {
@@ -87,7 +98,12 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
               memory);
       boolean hasServed = finished.coverage().total().changes() > 0;
       if (isOptionalSingleNode && !hasServed && result.ending() != CaseRunResult.Ending.INVALID) {
-        return needsPeers("acknowledged no write", startNanos);
+        return skipped("a single node", "acknowledged no write", startNanos);
+      }
+      if (isOptionalSet
+          && finished.coverage().total().reads() == 0
+          && finished.outcome().findings().isEmpty()) {
+        return skipped("a set", "answered no read with a list", startNanos);
       }
       // Shorten the repeat command only for failed cases; the others never print it.
       return result.ending() == CaseRunResult.Ending.VALID
@@ -95,16 +111,16 @@ final class LocalCaseRun implements Job<CaseRunResult, Exception> {
           : result.withCommand(repeatCommands.forRun(finished));
     } catch (ClusterFailed | RuntimeException e) {
       return isOptionalSingleNode && e instanceof ClusterFailed
-          ? needsPeers("did not start", startNanos)
+          ? skipped("a single node", "did not start", startNanos)
           : CaseRunResultFactory.of(e, system, clock.nanos() - startNanos);
     }
   }
 
-  private CaseRunResult needsPeers(String symptom, long startNanos) {
+  private CaseRunResult skipped(String use, String symptom, long startNanos) {
     return CaseRunResult.error(
         /* isFaultUnavailable= */ true,
         WallClock.now(),
-        "as a single node, %s %s".formatted(system.storeName(), symptom),
+        "as %s, %s %s".formatted(use, system.storeName(), symptom),
         Duration.ofNanos(clock.nanos() - startNanos));
   }
 

@@ -123,20 +123,18 @@ final class SuiteRuns
     StoreMemory memory = runner.memoryOf(start.run().effectiveCase().store());
     Job<CaseRunResult, Exception> job =
         runFactory.create(
-            start.run(),
-            start.earlierAttempts(),
-            memory,
-            mayNeedPeers(start.run().effectiveCase()));
+            start.run(), start.earlierAttempts(), memory, skippable(start.run().effectiveCase()));
     started.put(job, start.run());
     return Optional.of(job);
   }
 
-  /** Only in a suite that expects to skip cases, and that tests the store as a cluster, too. */
-  private boolean mayNeedPeers(SuiteCase testCase) {
-    return testCase.isOptional()
-        && config.suite().requiredCases().minFraction() < 1
-        && config.cases().stream()
+  /** Only in a suite that expects to skip cases; a single node only beside clusters. */
+  private LocalCaseRun.Skippable skippable(SuiteCase testCase) {
+    boolean maySkip = testCase.isOptional() && config.suite().requiredCases().minFraction() < 1;
+    boolean hasClusters =
+        config.cases().stream()
             .anyMatch(it -> it.store().equals(testCase.store()) && !it.option("nodes").equals("1"));
+    return new LocalCaseRun.Skippable(maySkip && hasClusters, maySkip);
   }
 
   @Override
