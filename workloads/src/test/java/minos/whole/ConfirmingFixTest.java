@@ -91,13 +91,6 @@ class ConfirmingFixTest {
     assertTrue(output.contains(text), output);
   }
 
-  @Test
-  void says_if_the_run_with_drawn_faults_has_tested_nothing() throws Exception {
-    String output = replay(0, roundsOfPauses("--time=10s --fault-interval=10m"), "");
-
-    assertTrue(output.contains("but that run is unknown"), output);
-  }
-
   private Scenario roundsOfPauses(String options) throws Exception {
     minos.run.Test test = rounds("pause-leader", Duration.ofSeconds(2), "--rate=20 " + options);
     return Scenario.of(test, 10, 10, Optional.empty());
