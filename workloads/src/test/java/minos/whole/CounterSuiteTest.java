@@ -39,7 +39,7 @@ class CounterSuiteTest {
       """
       suite: both
       budget: 5m
-      must-run: %s
+      must-run: SHARE
       retries: 0
       defaults: {nodes: 3, time: 1s, faults: none}
       matrix: [{workload: [counter, set], seed: 1}]
@@ -54,7 +54,7 @@ class CounterSuiteTest {
     assumeTrue(LocalProgram.find("node").isPresent());
     Files.writeString(folder.resolve("counter.cjs"), SERVER);
     Path store = Files.writeString(folder.resolve("store.yaml"), STORE);
-    Path suite = Files.writeString(folder.resolve("both.yaml"), SUITE.formatted(mustRun));
+    Path suite = Files.writeString(folder.resolve("both.yaml"), SUITE.replace("SHARE", mustRun));
 
     try (MinosProcess run =
         MinosProcess.start(
