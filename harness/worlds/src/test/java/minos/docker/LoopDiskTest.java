@@ -162,10 +162,12 @@ class LoopDiskTest {
   @Test
   void is_not_healed_as_long_as_it_is_slowed_down() throws Exception {
     Saboteur.Report ignored = node.saboteur().slowForces(200);
+    // Tests that run beside this one start Perl too, so the folder tells which process is ours.
+    String folder = node.dataFolders().firstEntry().getValue().toString();
     ProcessHandle slowing =
         ProcessHandle.current()
-            .descendants()
-            .filter(process -> process.info().command().orElse("").contains("perl"))
+            .children()
+            .filter(process -> process.info().commandLine().orElse("").endsWith(folder + " 200"))
             .findFirst()
             .orElseThrow();
     signal("STOP", slowing);
