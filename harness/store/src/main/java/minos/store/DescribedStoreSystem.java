@@ -28,7 +28,6 @@ import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.OffsetRequests;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.untested.NotTested;
@@ -82,16 +81,9 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public BallastLimits ballastLimits(Test test) {
     StoreClients clients = store.clients();
-    String workload = test.clients().workload();
-    if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
-      return BallastLimits.unsupported("the description has no registers");
-    }
-    // Ballast means background writes. The watch workload would see them, and a custom workload
-    // may give 'write' another meaning.
-    boolean isWatchWithoutDriver =
-        clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
-    if (isWatchWithoutDriver || new StoreWorkloads(store).customWorkload(workload).isPresent()) {
-      return BallastLimits.unsupported("it could disturb the workload " + workload);
+    Optional<String> obstacle = new StoreWorkloads(store).whyNoBallast(test.clients().workload());
+    if (obstacle.isPresent()) {
+      return BallastLimits.unsupported(obstacle.get());
     }
     OptionalInt bytes = test.clients().settings().ballastBytes();
     return bytes.isEmpty()

@@ -41,6 +41,7 @@ import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
 import minos.store.description.ServerFiles;
 import minos.store.description.StoreDescription;
+import minos.store.description.StoreWorkloads;
 import minos.store.driver.StoreDriver;
 import minos.store.request.RequestSender;
 import minos.store.world.StoreWorld;
@@ -51,6 +52,9 @@ import minos.time.Time;
 public class DescribedStoreAdapter extends ServerCluster {
   /** The maximum time to send requests while clock faults are verified. */
   private static final Duration CLOCK_PROOF_TIMEOUT = Duration.ofMinutes(1);
+
+  /** A server that has not read its clock by then may read it only for writes. */
+  private static final Duration READS_ALONE_TIME = Duration.ofSeconds(2);
 
   private final StoreDescription store;
   private final Setup setup;
@@ -196,13 +200,26 @@ public class DescribedStoreAdapter extends ServerCluster {
   }
 
   private void sendRequestsUntil(AtomicBoolean isVerificationOver) {
-    boolean ignored =
-        Polling.until(
-            CLOCK_PROOF_TIMEOUT,
-            () -> {
-              faultTargetNodes().forEach(probe::sendNoOpRequest);
-              return isVerificationOver.get();
-            });
+    if (!sendUntil(READS_ALONE_TIME, probe::sendNoOpRequest, isVerificationOver)) {
+      Consumer<String> read = probe::sendNoOpRequest;
+      Consumer<String> request = mayWriteSpareKey() ? read.andThen(probe::sendSpareWrite) : read;
+      boolean ignored = sendUntil(CLOCK_PROOF_TIMEOUT, request, isVerificationOver);
+    }
+  }
+
+  private boolean sendUntil(Duration limit, Consumer<String> request, AtomicBoolean isOver) {
+    return Polling.until(
+        limit,
+        () -> {
+          faultTargetNodes().forEach(request);
+          return isOver.get();
+        });
+  }
+
+  /** In an attached store, that key may hold real data. */
+  private boolean mayWriteSpareKey() {
+    return store.attachment().isEmpty()
+        && new StoreWorkloads(store).whyNoBallast(setup.workload()).isEmpty();
   }
 
   @Override

@@ -37,6 +37,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
 
   private static final Duration HEALTH_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final String SPARE_KEY = "3000000";
+
   boolean isServing(String node) {
     return isServing(node, call -> ANSWER_TIMEOUT);
   }
@@ -221,10 +223,23 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
       call = placeholders.store().clients().requests().get("read");
     }
     if (call != null) {
-      Map<String, String> values = values(call.request(), node);
-      values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
-      RequestResult ignored = sender.sendOnce(call.request(), values, ANSWER_TIMEOUT);
+      sendAndForget(call, node, Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
     }
+  }
+
+  /** Writes a key that neither a workload nor the ballast uses. */
+  void sendSpareWrite(String node) {
+    RequestDescription call = placeholders.store().clients().requests().get("write");
+    if (call != null && role(node).nodeRole().servesClients()) {
+      sendAndForget(
+          call, node, Map.of("key", SPARE_KEY, "value", "1", Placeholders.REQUEST_ID, "-2"));
+    }
+  }
+
+  private void sendAndForget(RequestDescription call, String node, Map<String, String> operation) {
+    Map<String, String> values = values(call.request(), node);
+    values.putAll(operation);
+    RequestResult ignored = sender.sendOnce(call.request(), values, ANSWER_TIMEOUT);
   }
 
   static Duration startTimeout(RequestDescription call) {

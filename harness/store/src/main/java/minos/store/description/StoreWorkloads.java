@@ -160,6 +160,20 @@ public record StoreWorkloads(StoreDescription store) {
         .toList();
   }
 
+  /** Why Minos must not write keys of its own beside a workload; empty if it may. */
+  public Optional<String> whyNoBallast(String workload) {
+    StoreClients clients = store.clients();
+    if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
+      return Optional.of("the description has no registers");
+    }
+    // The watch workload would see the writes, and a custom one may give 'write' another meaning.
+    boolean isWatchWithoutDriver =
+        clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD);
+    return isWatchWithoutDriver || customWorkload(workload).isPresent()
+        ? Optional.of("it could disturb the workload " + workload)
+        : Optional.empty();
+  }
+
   /** Why the store cannot run a workload, phrased to follow "because". */
   public String whyCannotRun(String workload) {
     String file = store.source().file();
