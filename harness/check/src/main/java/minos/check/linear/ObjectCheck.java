@@ -96,7 +96,9 @@ record ObjectCheck(
       case ObjectAlgorithm.OldValues it -> byOldValues(it.registerCalls(), it.zones());
       case ObjectAlgorithm.OrderOnly it -> byOrderFinder(it.finder(), it.input());
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
-      case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
+      case ObjectAlgorithm.Revisions it ->
+          refuteInOnePass(callsByObject.searchInput(key))
+              .orElseGet(() -> byRevisions(it.guidedInput()));
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
       case ObjectAlgorithm.QueuePairs it -> byQueuePairs(it.input());
       case ObjectAlgorithm.Guided it ->

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import minos.check.Counterexample;
 import minos.check.calls.Calls;
@@ -18,13 +19,15 @@ import minos.history.Operation;
 import minos.model.AddAndGetCounter;
 import minos.model.Call;
 import minos.model.Counter;
+import minos.model.EtcdCalls;
+import minos.model.EtcdStore;
 import minos.model.Model;
 import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds, in one pass for each bound, a call that returned a count or a version that is too low or
- * too high, whatever the calls of unknown outcome did. Finding nothing proves nothing.
+ * Finds, in one pass for each bound, a call that returned a count, version or revision that is too
+ * low or too high, whatever the calls of unknown outcome did. Finding nothing proves nothing.
  *
  * <p>The lower bound is what an earlier call, the <em>anchor</em>, returned, plus the increases
  * that certainly lie between the two calls, minus the decreases that may. The upper bound is the
@@ -34,38 +37,58 @@ public final class CountBoundsCheck {
   private static final int NO_CALL = -1;
 
   private final Calls calls;
-
-  /** What the model calls its number. */
-  private final String noun;
-
-  private final long initial;
+  private final Count count;
   private final List<Change> changes = new ArrayList<>();
 
-  /** What a call adds, and the number after that; null if the call does not return it. */
-  private record Change(long amount, @Nullable Long result) {}
+  /**
+   * What a call adds, at least and at most.
+   *
+   * @param result the number after that; null if the call does not return it
+   */
+  private record Change(long least, long most, @Nullable Long result) {
+    Change(long amount, @Nullable Long result) {
+      this(amount, amount, result);
+    }
+  }
 
-  private CountBoundsCheck(Model<?> model, Calls calls) {
+  /**
+   * The number that a model keeps.
+   *
+   * @param noun what the model calls it
+   */
+  private record Count(String noun, long initial, Function<Call, Change> change) {}
+
+  private CountBoundsCheck(Model<?> model, Count count, Calls calls) {
     this.calls = calls;
-    boolean hasVersions = model instanceof VersionedRegister;
-    noun = hasVersions ? "version" : "count";
-    initial = model.initial() instanceof Long count ? count : 0;
+    this.count = count;
     for (int op : calls.op()) {
-      Call call = CallsByObject.toModelCall(model, calls.columns(), op);
-      changes.add(hasVersions ? versionChange(model, call) : countChange(model, call));
+      changes.add(count.change.apply(CallsByObject.toModelCall(model, calls.columns(), op)));
     }
   }
 
   /** The first such call; empty if there is none, or if the model counts nothing. */
   public static Optional<Counterexample> find(Model<?> model, Calls calls) {
-    if (!(model instanceof Counter
-        || model instanceof AddAndGetCounter
-        || model instanceof VersionedRegister)) {
-      return Optional.empty();
-    }
-    CountBoundsCheck check = new CountBoundsCheck(model, calls);
+    return countOf(model).flatMap(count -> new CountBoundsCheck(model, count, calls).find());
+  }
+
+  private static Optional<Count> countOf(Model<?> model) {
+    long initial = model.initial() instanceof Long count ? count : 0;
+    return switch (model) {
+      case Counter _, AddAndGetCounter _ ->
+          Optional.of(new Count("count", initial, call -> countChange(model, call)));
+      case VersionedRegister _ ->
+          Optional.of(new Count("version", initial, call -> versionChange(model, call)));
+      case EtcdStore etcd ->
+          Optional.of(
+              new Count("revision", etcd.initial().revision(), call -> revisionChange(etcd, call)));
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Counterexample> find() {
     try {
       return Stream.of(1, -1)
-          .flatMap(sign -> check.findBelowBound(sign).stream())
+          .flatMap(sign -> findBelowBound(sign).stream())
           .min(Comparator.comparingLong(it -> it.refused().completion().orElseThrow().index()));
     } catch (ArithmeticException e) {
       return Optional.empty(); // A bound can overflow although no count does.
@@ -77,6 +100,16 @@ public final class CountBoundsCheck {
     return new Change(model.onlyReads(call) ? 0 : 1, version instanceof Long it ? it : null);
   }
 
+  /** Whether a conditional write or the end of a lease changes anything depends on the state. */
+  private static Change revisionChange(EtcdStore model, Call call) {
+    int least = EtcdCalls.knownChanges(call).isEmpty() ? 0 : 1;
+    int most = model.onlyReads(call) || call.f().equals("grant") ? 0 : 1;
+    boolean isOfLease = call.f().equals("grant") || call.f().equals("revoke");
+    Optional<Long> revision =
+        call.known() && !isOfLease ? EtcdCalls.revision(call) : Optional.empty();
+    return new Change(least, most, revision.orElse(null));
+  }
+
   private static Change countChange(Model<?> model, Call call) {
     boolean returnsCount = model instanceof AddAndGetCounter || model.onlyReads(call);
     return new Change(
@@ -86,7 +119,7 @@ public final class CountBoundsCheck {
 
   private Optional<Counterexample> findBelowBound(int sign) {
     int anchor = NO_CALL;
-    long floor = multiplyExact(initial, sign); // the bound, but for decreasesBegun
+    long floor = multiplyExact(count.initial, sign); // the bound, but for decreasesBegun
     long decreasesBegun = 0;
     long decreasesEnded = 0;
     int[] anchorAtStart = new int[calls.size()];
@@ -94,7 +127,8 @@ public final class CountBoundsCheck {
     long[] decreasesEndedAtStart = new long[calls.size()];
     for (int event : calls.events()) {
       int call = Calls.callOf(event);
-      long amount = multiplyExact(changes.get(call).amount(), sign);
+      Change change = changes.get(call);
+      long amount = multiplyExact(sign > 0 ? change.least() : change.most(), sign);
       long decrease = Math.min(amount, 0);
       long increase = Math.max(amount, 0);
       if (!Calls.isReturn(event)) {
@@ -108,16 +142,16 @@ public final class CountBoundsCheck {
       if (anchor == NO_CALL || calls.precedes(anchor, call)) {
         floor = addExact(floor, increase);
       }
-      Long result = changes.get(call).result();
+      Long result = change.result();
       if (result == null) {
         continue;
       }
-      long count = multiplyExact(result, sign);
+      long returned = multiplyExact(result, sign);
       long bound = addExact(addExact(floorAtStart[call], decreasesBegun), increase);
-      if (count < bound) {
+      if (returned < bound) {
         return Optional.of(counterexample(call, anchorAtStart[call], sign, sign * bound));
       }
-      long ownFloor = subtractExact(count, addExact(decreasesEndedAtStart[call], decrease));
+      long ownFloor = subtractExact(returned, addExact(decreasesEndedAtStart[call], decrease));
       if (ownFloor > floor) {
         anchor = call;
         floor = ownFloor;
@@ -133,7 +167,9 @@ public final class CountBoundsCheck {
             "%s, but %s, and the changes since then give at %s %d, whatever those of unknown"
                 + " outcome did.",
             returning(call),
-            anchor == NO_CALL ? "the %s began at %d".formatted(noun, initial) : returning(anchor),
+            anchor == NO_CALL
+                ? "the %s began at %d".formatted(count.noun, count.initial)
+                : returning(anchor),
             sign > 0 ? "least" : "most",
             bound);
     List<Operation> operations =
@@ -141,14 +177,14 @@ public final class CountBoundsCheck {
     return new Counterexample(
         refused,
         /* possible= */ List.of(),
-        new Certificate.InProse("impossible " + noun, operations, why, /* isTitled= */ true));
+        new Certificate.InProse("impossible " + count.noun, operations, why, /* isTitled= */ true));
   }
 
   private Reason returning(int call) {
     return Reason.format(
         "%s returned the %s %d",
         Reason.ofOperation(calls.operation(call), calls.f(call), /* remark= */ ""),
-        noun,
+        count.noun,
         changes.get(call).result());
   }
 }

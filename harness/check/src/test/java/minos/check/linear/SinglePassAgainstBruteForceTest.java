@@ -20,6 +20,7 @@ import minos.model.AddAndGetCounter;
 import minos.model.CellModel;
 import minos.model.Counter;
 import minos.model.Elements;
+import minos.model.EtcdStore;
 import minos.model.Model;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -40,6 +41,7 @@ class SinglePassAgainstBruteForceTest {
     return ModelUnderTest.all().stream()
         .filter(it ->
             it.model() instanceof CellModel
+                || it.model() instanceof EtcdStore
                 || it.model() instanceof Counter
                 || it.model() instanceof AddAndGetCounter)
         .filter(it -> !(it.model() instanceof Elements) || it.fs().contains("read"))
