@@ -25,6 +25,7 @@ import minos.check.anomaly.graph.FilteredDependencyGraph;
 import minos.check.anomaly.graph.StronglyConnectedComponents;
 import minos.check.anomaly.order.CommitOrder;
 import minos.check.anomaly.order.CommitOrderCheck;
+import minos.check.anomaly.order.CommitOrderShortcuts;
 import minos.check.anomaly.order.OrderSearch;
 import minos.check.anomaly.serial.SerialOrderSearch;
 import minos.check.anomaly.transaction.Transactions;
@@ -106,13 +107,13 @@ final class UniqueValueHistoryChecker {
     if (isCyclic || isTimedOut.getAsBoolean()) {
       return new IsolationResult.Undecided(TIMEOUT_REASON);
     }
-    // A stronger level leaves fewer choices, so its order is often faster to find.
-    Optional<int[]> orderAtStrongerLevel =
-        CommitOrder.searchStronger(transactions, isolation, dependencies, isTimedOut);
-    if (orderAtStrongerLevel.isPresent() && passesCommitTest(orderAtStrongerLevel.get())) {
+    CommitOrder quick =
+        new CommitOrderShortcuts(transactions, isolation, dependencies, isTimedOut).search();
+    if (quick.events() != null && passesCommitTest(quick.events())) {
       return new IsolationResult.Valid();
     }
-    CommitOrder order = search(isolation, isTimedOut);
+    CommitOrder order =
+        quick.contradiction() != null ? quick : search(isolation, dependencies, isTimedOut);
     if (order.contradiction() != null) {
       return new IsolationResult.Violated(noOrderAnomalies(order.contradiction()));
     }
@@ -224,13 +225,23 @@ final class UniqueValueHistoryChecker {
         : transactions.lastToEnd(List.of(conflict.writer(), conflict.otherWriter()));
   }
 
-  private CommitOrder search(Isolation tested, BooleanSupplier givesUp) {
-    DependencyFinder.Result levelDependencies =
-        tested.order() == isolation.order()
-            ? dependencies
-            : DependencyFinder.find(transactions, tested);
+  private CommitOrder search(
+      Isolation tested, DependencyFinder.Result levelDependencies, BooleanSupplier givesUp) {
     return CommitOrder.search(
         transactions, tested, levelDependencies, /* maxBacktracks= */ Integer.MAX_VALUE, givesUp);
+  }
+
+  /** Briefly looks for a contradiction at a weaker level, first where the known one is. */
+  private Optional<OrderSearch.Contradiction> refute(
+      Isolation weaker, OrderSearch.Contradiction known) {
+    DependencyFinder.Result levelDependencies =
+        weaker.order() == isolation.order()
+            ? dependencies
+            : DependencyFinder.find(transactions, weaker);
+    BooleanSupplier givesUp = brieflyOnly();
+    return new CommitOrderShortcuts(transactions, weaker, levelDependencies, givesUp)
+        .refuteNear(known)
+        .or(() -> Optional.ofNullable(search(weaker, levelDependencies, givesUp).contradiction()));
   }
 
   private boolean passesCommitTest(int[] events) {
@@ -248,11 +259,7 @@ final class UniqueValueHistoryChecker {
       boolean isSearched =
           weaker.level() == Level.SNAPSHOT_ISOLATION || weaker.level() == Level.SERIALIZABLE;
       if (isSearched && !weaker.equals(isolation) && isolation.isAtLeast(weaker)) {
-        OrderSearch.Contradiction weakerContradiction =
-            search(weaker, brieflyOnly()).contradiction();
-        if (weakerContradiction != null) {
-          addUnlessSubsumed(anomalies, weaker, weakerContradiction);
-        }
+        refute(weaker, contradiction).ifPresent(it -> addUnlessSubsumed(anomalies, weaker, it));
       }
     }
     addUnlessSubsumed(anomalies, isolation, contradiction);

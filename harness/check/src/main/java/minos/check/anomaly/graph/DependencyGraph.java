@@ -87,6 +87,20 @@ public final class DependencyGraph {
     return new DependencyGraph(subgraph, originalNodes);
   }
 
+  /** A copy without the edges that leave these transactions and have any of these kinds. */
+  public DependencyGraph withoutEdgesFrom(BitSet transactions, int droppedKinds) {
+    Builder copy = new Builder(transactionCount);
+    copy.nodeCount = nodeCount;
+    for (int node = 0; node < nodeCount; node++) {
+      for (int edge = edgeStarts[node]; edge < edgeStarts[node + 1]; edge++) {
+        if ((kinds(edge) & droppedKinds) == 0 || !transactions.get(node)) {
+          copy.addEdge(node, targets[edge], kinds(edge), key(edge));
+        }
+      }
+    }
+    return new DependencyGraph(copy, originalNodes);
+  }
+
   /** The number of the transaction that a node stands for. */
   int transaction(int node) {
     return originalNodes.length == 0 ? node : originalNodes[node];

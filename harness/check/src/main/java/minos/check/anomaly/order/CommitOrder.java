@@ -1,10 +1,7 @@
 package minos.check.anomaly.order;
 
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.Isolation.Level;
@@ -51,7 +48,7 @@ public record CommitOrder(
         isTimedOut);
   }
 
-  private static CommitOrder search(
+  static CommitOrder search(
       Transactions transactions,
       FilteredDependencyGraph view,
       List<UnorderedWrites> writesByKey,
@@ -78,8 +75,7 @@ public record CommitOrder(
   }
 
   /** Returns the unordered writes whose order matters at this isolation level. */
-  private static List<UnorderedWrites> relevantWrites(
-      Level level, DependencyFinder.Result dependencies) {
+  static List<UnorderedWrites> relevantWrites(Level level, DependencyFinder.Result dependencies) {
     return switch (level) {
       case READ_UNCOMMITTED, READ_COMMITTED, READ_ATOMIC, CAUSAL -> List.of();
       case SNAPSHOT_ISOLATION -> dependencies.unorderedWrites();
@@ -89,54 +85,6 @@ public record CommitOrder(
                   writes -> Arrays.stream(writes.readers()).anyMatch(readers -> readers.length > 0))
               .toList();
     };
-  }
-
-  /**
-   * Searches for an order that satisfies a stronger level than required, and so the required one,
-   * too. For ordinary databases this search is far easier, since real time leaves few version
-   * orders. Tries real-time order for all transactions first, then for writes only, which suits
-   * stores with stale replicas.
-   */
-  public static Optional<int[]> searchStronger(
-      Transactions transactions,
-      Isolation isolation,
-      DependencyFinder.Result dependencies,
-      BooleanSupplier isTimedOut) {
-    if (relevantWrites(isolation.level(), dependencies).isEmpty()) {
-      return Optional.empty();
-    }
-    Isolation realTimeModel = new Isolation(isolation.level(), Isolation.Order.REALTIME);
-    DependencyFinder.Result realTimeDependencies =
-        isolation.equals(realTimeModel)
-            ? dependencies
-            : DependencyFinder.find(transactions, realTimeModel);
-    Set<FilteredDependencyGraph> strongerViews = new LinkedHashSet<>();
-    strongerViews.add(
-        FilteredDependencyGraph.of(realTimeDependencies.graph(), Isolation.STRICT_SERIALIZABLE));
-    strongerViews.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
-    strongerViews.add(
-        FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation).withRealTimeWrites());
-    // One of these may equal the required model; leave that to the caller's full search.
-    strongerViews.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
-    for (FilteredDependencyGraph view : strongerViews) {
-      if (!view.hasCycle()) {
-        List<UnorderedWrites> writesByKey =
-            relevantWrites(
-                view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);
-        CommitOrder order =
-            search(
-                transactions,
-                view,
-                writesByKey,
-                /* maxBacktracks= */ transactions.size(),
-                isTimedOut);
-        if (order.events != null) {
-          boolean needsSnapshots = isolation.level().hasSnapshots() && !view.hasSnapshots();
-          return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   /** Replaces each transaction n by two events: its snapshot 2n, and then its commit 2n + 1. */
