@@ -149,8 +149,7 @@ class LauncherTest extends LauncherFixture {
     "suite smoke, true",
     "suite stores.yaml, false",
     "suite nightly --list, false",
-    "shrink simulated, true",
-    "shrink real, false",
+    "shrink latest, false",
     "trace latest, false",
     "check small, false",
     "check small --model register, false",
@@ -165,8 +164,6 @@ class LauncherTest extends LauncherFixture {
   void keeps_C2_for_what_may_take_long(String command, boolean hasC2) throws Exception {
     write("small", "x");
     write("stores.yaml", "defaults: {program: minos.yaml}");
-    write("results/simulated/run.json", "  \"in\" : \"sim\",");
-    write("results/real/run.json", "  \"in\" : \"process\",");
     try (RandomAccessFile sparse = new RandomAccessFile(home.resolve("large").toFile(), "rw")) {
       sparse.setLength(250_000_000);
     }
