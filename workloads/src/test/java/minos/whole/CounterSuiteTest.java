@@ -11,6 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,20 @@ class CounterSuiteTest {
             folder.resolve("results"), "suite", suite.toString(), "--program=" + store)) {
       assertEquals(exit, run.exit(), run.said());
       assertTrue(run.said().contains(text), run.said());
+    }
+  }
+
+  @Test
+  void names_the_workload_for_a_store_that_is_a_set() throws Exception {
+    assumeTrue(LocalProgram.find("node").isPresent());
+    Files.writeString(folder.resolve("counter.cjs"), SERVER.replace("String(counts[key])", "'[]'"));
+    Path store = Files.writeString(folder.resolve("store.yaml"), STORE);
+
+    try (MinosProcess run =
+        MinosProcess.start(
+            folder.resolve("results"), "run", "--program=" + store, "--faults=none")) {
+      assertEquals(2, run.exit(), run.said());
+      assertTrue(run.said().replaceAll("\\s+", " ").contains("give --workload set"), run.said());
     }
   }
 }

@@ -60,6 +60,10 @@ public final class AnswerGuard implements Client {
   private void complete(Op op, Completion completion, Consumer<Completion> done) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
     boolean isUnreadable = extra.remove(UnreadableAnswerException.MARKER_FIELD) != null;
+    if (isSetForCounter(op, completion)) {
+      isUnreadable = true;
+      extra.put("error", "a list, but a counter has a number; for a set, give --workload set");
+    }
     // Do not throw after close: more unreadable answers would interrupt fault healing.
     boolean endsRun = isUnreadable && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
@@ -79,6 +83,13 @@ public final class AnswerGuard implements Client {
                   op.key() == null ? "" : " " + op.key(),
                   extra.get("error")));
     }
+  }
+
+  /** A description has 'read' and 'add' for either, and the default is the counter. */
+  private static boolean isSetForCounter(Op op, Completion completion) {
+    return op.f().equals("read")
+        && StoreOperations.objectKind(op).equals("counter")
+        && String.valueOf(completion.value()).startsWith("[");
   }
 
   /**
