@@ -8,6 +8,7 @@ import minos.check.calls.Calls;
 import minos.check.calls.CallsByObject;
 import minos.check.calls.CallsByObject.SearchInput;
 import minos.check.calls.RegisterCalls;
+import minos.check.calls.UnreadWrites;
 import minos.check.search.LinearizationSearch;
 import minos.check.search.QueuePairSearch;
 import minos.check.search.SearchBudget;
@@ -18,6 +19,8 @@ import minos.check.special.lock.FencedLockAlgorithm;
 import minos.check.special.register.RepeatedValueAlgorithm;
 import minos.check.special.register.ZoneCheck;
 import minos.model.Call;
+import minos.model.CellModel;
+import minos.model.DerivedModel;
 import minos.model.Elements;
 import minos.model.EtcdStore;
 import minos.model.FencedLock;
@@ -62,7 +65,7 @@ sealed interface ObjectAlgorithm {
   /** For a FIFO queue whose values repeat; see {@link QueuePairSearch}. */
   record QueuePairs(SearchInput input) implements ObjectAlgorithm {}
 
-  /** A brief search with a model that rules out unlikely orders, and then the general one. */
+  /** A brief search that rules out unlikely orders, and then the general one. */
   record Guided(SearchInput guidedInput, SearchInput input) implements ObjectAlgorithm {
     private static final int BASE_STEPS = 30_000;
     private static final int STEPS_PER_CALL = 20;
@@ -111,6 +114,11 @@ sealed interface ObjectAlgorithm {
               .filter(input -> input.calls().where(input.calls()::isCrashed).findAny().isPresent())
               .map(input ->
                   new Guided(guidedInput(callsByObject, key, GuidedVersionedRegister::new), input));
+      case DerivedModel<?> stale
+          when stale.maxChangesBehind() > 0 && stale.baseModel() instanceof CellModel cells -> {
+        SearchInput input = callsByObject.searchInput(key);
+        yield UnreadWrites.leaveOut(input, cells).map(fewer -> new Guided(fewer, input));
+      }
       case FencedLock lock ->
           FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, /* readName= */ "read"))
               .map(finder -> new OrderOnly(finder, callsByObject.searchInput(key)));

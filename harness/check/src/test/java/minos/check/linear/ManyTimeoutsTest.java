@@ -14,6 +14,8 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.anomaly.Isolation;
 import minos.check.anomaly.checker.IsolationChecker;
+import minos.check.hard.HardHistoryGenerator;
+import minos.check.hard.HistoryShape;
 import minos.check.weaker.BoundedStaleness;
 import minos.history.Columns;
 import minos.history.History;
@@ -46,6 +48,29 @@ class ManyTimeoutsTest {
     Verdict verdict = check(Linearizability.ofRecorded(subject.model()), correct(subject));
 
     assertEquals(Validity.VALID, verdict.validity(), verdict::toString);
+  }
+
+  @Test
+  void a_register_is_valid_if_its_reads_may_be_stale() {
+    Columns history =
+        HardHistoryGenerator.generate(
+            new HistoryShape(
+                HistoryShape.Kind.REGISTER,
+                /* operations= */ 20_000,
+                /* processes= */ 10,
+                /* keyCount= */ 1,
+                /* crashRate= */ 0.05,
+                /* distinctValues= */ 0,
+                /* isFalsified= */ false,
+                /* seed= */ 1));
+    Checker checker =
+        BoundedStaleness.byVersions(HistoryShape.Kind.REGISTER.model(), /* versions= */ 3);
+
+    Verdict verdict =
+        checker.check(
+            history, new Budget(Duration.ofSeconds(CLOCK_READS_MAX), this::secondPerRead));
+
+    assertEquals(Validity.VALID, verdict.validity());
   }
 
   @Test
