@@ -57,8 +57,14 @@ public record OutsidePlaces(Path ownFolder) {
         .flatMap(pid -> descriptors(pid).stream())
         // Minos reads nothing back from the output of a server, wherever that goes.
         .filter(link -> !Set.of("1", "2").contains(link.getFileName().toString()))
-        .flatMap(link -> file(target(link)).filter(any -> isWritable(link)).stream())
+        .flatMap(link -> writtenFile(link).stream())
         .toList();
+  }
+
+  private Optional<Place> writtenFile(Path link) {
+    String target = target(link);
+    // Between two looks, a file that was only read may pass its descriptor on to a socket.
+    return file(target).filter(any -> isWritable(link) && target.equals(target(link)));
   }
 
   /** The sockets and the mapped files of these processes. Takes milliseconds. */
