@@ -1,12 +1,14 @@
 package minos.model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * write. A transaction reads its own writes. The operation name, usually {@code txn}, is ignored,
  * since some histories use {@code read} for read-only transactions.
  */
-public final class MultiRegister implements Model<Map<String, Object>>, CellModel {
+public final class MultiRegister implements Model<Map<Object, Object>>, CellModel {
   private final Optional<Object> initial;
   private final NilReads nilReads;
 
@@ -54,16 +56,16 @@ public final class MultiRegister implements Model<Map<String, Object>>, CellMode
 
   /** The state contains only registers that differ from their initial values. */
   @Override
-  public Map<String, Object> initial() {
+  public Map<Object, Object> initial() {
     return Map.of();
   }
 
-  private record Step(boolean isRead, String register, @Nullable Object value) {}
+  private record Step(boolean isRead, Object register, @Nullable Object value) {}
 
   @Override
   @SuppressWarnings("NullAway") // a register may hold nil
-  public Optional<Map<String, Object>> step(Map<String, Object> state, Call call) {
-    Map<String, Object> after = new TreeMap<>(state);
+  public Optional<Map<Object, Object>> step(Map<Object, Object> state, Call call) {
+    Map<Object, Object> after = new HashMap<>(state);
     for (Step step : steps(call)) {
       Object startValue = initialValueOf(step.register());
       Object currentValue =
@@ -139,8 +141,8 @@ public final class MultiRegister implements Model<Map<String, Object>>, CellMode
   }
 
   private static Step parseStep(@Nullable Object recorded) {
-    if (recorded instanceof List<?> parts && parts.size() == 3) {
-      String register = String.valueOf(parts.get(1));
+    if (recorded instanceof List<?> parts && parts.size() == 3 && parts.get(1) != null) {
+      Object register = parts.get(1);
       String verb = String.valueOf(parts.get(0));
       if (verb.equals("read") || verb.equals("r")) {
         return new Step(/* isRead= */ true, register, parts.get(2));
@@ -154,7 +156,12 @@ public final class MultiRegister implements Model<Map<String, Object>>, CellMode
   }
 
   @Override
-  public String describe(Map<String, Object> state) {
-    return state.isEmpty() ? "initial values" : state.toString();
+  public String describe(Map<Object, Object> state) {
+    return state.isEmpty()
+        ? "initial values"
+        : state.entrySet().stream()
+            .sorted(Comparator.comparing(it -> it.getKey().toString()))
+            .map(Object::toString)
+            .collect(Collectors.joining(", ", "{", "}"));
   }
 }

@@ -125,10 +125,20 @@ class ModelsTest {
   }
 
   @Test
+  void tells_the_register_of_a_number_from_that_of_its_digits() {
+    MultiRegister registers = new MultiRegister();
+    Map<Object, Object> written =
+        registers.step(Map.of(), txn(List.of("w", 1L, 10L))).orElseThrow();
+
+    assertTrue(registers.step(written, txn(List.of("r", 1L, 10L))).isPresent());
+    assertEquals(Optional.empty(), registers.step(written, txn(List.of("r", "1", 10L))));
+  }
+
+  @Test
   void reads_and_writes_several_registers_at_once() {
     MultiRegister registers = new MultiRegister(0L, NilReads.ABSENT);
     Object write = List.of("write", "x", 1L);
-    Map<String, Object> written = registers.step(Map.of(), txn(write)).orElseThrow();
+    Map<Object, Object> written = registers.step(Map.of(), txn(write)).orElseThrow();
 
     assertEquals(Map.of("x", 1L), written);
     assertTrue(

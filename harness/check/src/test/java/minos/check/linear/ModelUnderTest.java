@@ -315,7 +315,7 @@ record ModelUnderTest<S>(
         (f, truth, random) -> f.equals("release") ? truth : (Object) (long) random.nextInt(6));
   }
 
-  private static ModelUnderTest<Map<String, Object>> registers() {
+  private static ModelUnderTest<Map<Object, Object>> registers() {
     return new ModelUnderTest<>(
         "multi-register",
         new MultiRegister(),

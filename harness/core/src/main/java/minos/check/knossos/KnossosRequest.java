@@ -3,9 +3,10 @@ package minos.check.knossos;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import minos.history.Columns;
 import minos.history.Events;
 import minos.history.Operation;
@@ -29,7 +30,7 @@ final class KnossosRequest {
 
   private final Columns columns;
   private final KnossosModel modelSpec;
-  private final TreeSet<String> registerNames = new TreeSet<>();
+  private final Set<@Nullable Object> registerNames = new LinkedHashSet<>();
   private final StringBuilder history = new StringBuilder();
 
   /** Whether Knossos searches with Minos's model, because it has no equivalent of its own. */
@@ -93,8 +94,8 @@ final class KnossosRequest {
       case "grow-only-set" -> "[set]";
       case "multi-register" -> {
         List<String> initial = new ArrayList<>();
-        for (String name : registerNames) {
-          Object initialValue = MultiRegister.atFirst(modelSpec.initial(), name);
+        for (Object name : registerNames) {
+          Object initialValue = MultiRegister.atFirst(modelSpec.initial(), String.valueOf(name));
           initial.add(EdnText.value(name) + " " + toEdn(initialValue));
         }
         yield "[multi-register {" + String.join(", ", initial) + "}]";
@@ -223,7 +224,7 @@ final class KnossosRequest {
         throw new UnsupportedByKnossosException(
             "A txn has [read, name, value] and [write, name, value], not " + step + ".");
       }
-      String name = String.valueOf(parts.get(1));
+      Object name = parts.get(1);
       registerNames.add(name);
       boolean isReadStep = "read".equals(parts.getFirst()) || "r".equals(parts.getFirst());
       String ednValue = isReadStep && !hasResult ? UNKNOWN_VALUE : toEdn(parts.get(2));
