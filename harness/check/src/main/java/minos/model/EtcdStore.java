@@ -211,6 +211,12 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     }
     List<?> steps = asList(transaction.get(conditionsHold ? "then" : "else"));
     List<?> results = asList(result.get("results"));
+    // Without "succeeded", only the forms of the results may show that the other branch was taken.
+    if (!haveFormsOf(steps, results)
+        && result.get("succeeded") == null
+        && haveFormsOf(asList(transaction.get(conditionsHold ? "else" : "then")), results)) {
+      return Optional.empty();
+    }
     TreeMap<String, Entry> entries = new TreeMap<>(state.entries());
     long nextRevision = state.revision() + 1;
     boolean hasChanged = false;
@@ -249,6 +255,20 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     }
     State after = hasChanged ? new State(nextRevision, entries, state.leases()) : state;
     return stateIfRevisionMatches(after, call, result.get("revision"));
+  }
+
+  /** A range returns an object, and a delete a number. */
+  private static boolean haveFormsOf(List<?> steps, List<?> results) {
+    for (int i = 0; i < Math.min(steps.size(), results.size()); i++) {
+      Object kind = asList(steps.get(i)).getFirst();
+      Object result = results.get(i);
+      if (result != null
+          && !"put".equals(kind)
+          && "range".equals(kind) != (result instanceof Map)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static void put(

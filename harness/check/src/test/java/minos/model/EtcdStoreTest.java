@@ -70,6 +70,22 @@ class EtcdStoreTest {
   }
 
   @Test
+  void takes_the_form_of_a_result_for_its_branch_if_nothing_else_tells() {
+    EtcdStore.State one = txn(ETCD.initial(), List.of("x", "revision", 0L), true, 2).orElseThrow();
+    Call readIfAbsent =
+        ok(
+            "txn",
+            Map.of(
+                "if", List.of(List.of("x", "version", 0L)),
+                "then", List.of(List.of("range", Map.of("key", "x"))),
+                "else", List.of(List.of("delete", "x"))),
+            Map.of("results", List.of(found(List.of()))));
+
+    assertEquals(Optional.of(ETCD.initial()), ETCD.step(ETCD.initial(), readIfAbsent));
+    assertEquals(Optional.empty(), ETCD.step(one, readIfAbsent));
+  }
+
+  @Test
   void cannot_check_a_result_of_another_shape() {
     assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), List.of(1L))));
     assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), Map.of("results", 1L))));
