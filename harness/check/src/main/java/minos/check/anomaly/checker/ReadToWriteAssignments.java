@@ -47,6 +47,9 @@ final class ReadToWriteAssignments {
 
     private int chosenIndex = NOT_CHOSEN;
 
+    /** Its place among all slots. */
+    private int number;
+
     private Slot(
         List<@Nullable Object> candidates,
         Set<@Nullable Object> assignedWrites,
@@ -92,7 +95,12 @@ final class ReadToWriteAssignments {
    */
   private record RepeatedRead(int transaction, int step, Map<Integer, Slot> slots) {
     boolean isAmbiguous() {
-      return slots.values().stream().anyMatch(slot -> slot.candidates.size() > 1);
+      return isAmbiguousFrom(0);
+    }
+
+    boolean isAmbiguousFrom(int firstSlot) {
+      return slots.values().stream()
+          .anyMatch(slot -> slot.number >= firstSlot && slot.candidates.size() > 1);
     }
   }
 
@@ -118,6 +126,7 @@ final class ReadToWriteAssignments {
   }
 
   private Slot addSlot(Slot slot) {
+    slot.number = slots.size();
     slots.add(slot);
     return slot;
   }
@@ -250,9 +259,14 @@ final class ReadToWriteAssignments {
     return at >= 0;
   }
 
-  /** Advances to the next assignment of all slots; returns false if there is none. */
-  boolean advance() {
-    return !hasNoValidAssignment && assignFrom(slots.size() - 1);
+  int slotCount() {
+    return slots.size();
+  }
+
+  /** Advances to the next assignment that differs in this many first slots, if there is one. */
+  boolean advanceWithin(int firstSlots) {
+    slots.subList(firstSlots, slots.size()).forEach(Slot::reset);
+    return !hasNoValidAssignment && assignFrom(firstSlots - 1);
   }
 
   /** Whether there is only one possible assignment. */
@@ -281,10 +295,11 @@ final class ReadToWriteAssignments {
     return list;
   }
 
-  /** The transactions without the reads that have several candidate writes. */
-  Transactions withoutAmbiguousReads() {
+  /** The current assignment, without the reads that have a choice beyond this many first slots. */
+  Transactions withChoicesOf(int firstSlots) {
     return withoutReads(
-        withCurrentAssignment(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
+        withCurrentAssignment(),
+        repeatedReads.stream().filter(it -> it.isAmbiguousFrom(firstSlots)).toList());
   }
 
   /** One variant of the history per ambiguous read, with all other ambiguous reads removed. */

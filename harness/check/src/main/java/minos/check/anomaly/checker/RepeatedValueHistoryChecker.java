@@ -26,6 +26,9 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
 
   private static final int TRIED_ASSIGNMENTS_MIN = 5;
 
+  /** A longer history gets too few tries to spend some on finding the choice that was wrong. */
+  private static final int BISECTED_TRANSACTIONS_MAX = 200;
+
   static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (isolation.level() == Level.READ_UNCOMMITTED) {
@@ -45,7 +48,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
           assignments.withCurrentAssignment(), isolation, isTimedOut);
     }
     IsolationResult unambiguousResult =
-        UniqueValueHistoryChecker.check(assignments.withoutAmbiguousReads(), isolation, isTimedOut);
+        UniqueValueHistoryChecker.check(assignments.withChoicesOf(0), isolation, isTimedOut);
     if (unambiguousResult instanceof IsolationResult.Violated) {
       return unambiguousResult;
     }
@@ -77,7 +80,21 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     IsolationResult latestResult = firstResult;
     // The history is invalid only if every assignment shows a violation.
     for (int tries = 1; latestResult instanceof IsolationResult.Violated; tries++) {
-      if (!assignments.advance()) {
+      // If the first few choices contradict each other, the later ones need not be varied.
+      int harmless = 0;
+      int wrong = assignments.slotCount();
+      while (wrong - harmless > 1 && transactionCount <= BISECTED_TRANSACTIONS_MAX) {
+        int middle = (harmless + wrong) / 2;
+        tries++;
+        if (UniqueValueHistoryChecker.check(
+                assignments.withChoicesOf(middle), isolation, isTimedOut)
+            instanceof IsolationResult.Violated) {
+          wrong = middle;
+        } else {
+          harmless = middle;
+        }
+      }
+      if (!assignments.advanceWithin(wrong)) {
         return withAmbiguityNote(firstResult);
       }
       if (tries >= Math.max(TRIED_ASSIGNMENTS_MIN, CHECKED_TRANSACTIONS_MAX / transactionCount)

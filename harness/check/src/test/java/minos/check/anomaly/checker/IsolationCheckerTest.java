@@ -36,6 +36,26 @@ class IsolationCheckerTest {
         .map(anomaly -> Arguments.of(anomaly.label(), anomaly, anomaly.rulesOut()));
   }
 
+  @Test
+  void is_decided_although_its_first_guess_about_a_repeated_value_is_wrong() {
+    // The latest write of x=1 is the likeliest source of the read, but depends on the reader.
+    TransactionScript script =
+        new TransactionScript()
+            .ok(0, 1, write("x", 1L))
+            .ok(2, 3, read("y", 7L), write("x", 1L))
+            .ok(4, 5, read("x", 1L), write("y", 7L));
+    for (int time = 10; time < 130; time += 6) {
+      String key = "k" + time;
+      script
+          .ok(time, time + 1, write(key, 1L))
+          .ok(time + 2, time + 3, write(key, 1L))
+          .ok(time + 4, time + 5, read(key, 1L));
+    }
+
+    assertEquals(
+        Validity.VALID, check(Isolation.named("serializable").orElseThrow(), script).validity());
+  }
+
   @ParameterizedTest(name = "with a {0} breaks {2}")
   @MethodSource("anomalies")
   void breaks_the_models_that_bar_its_anomaly_and_no_others(
