@@ -29,11 +29,12 @@ public sealed interface SearchResult {
     /** Describes which limit was reached, how far the search got, and what to do. */
     public String reason(Calls calls, SearchBudget budget) {
       Operation operation = calls.operation(call);
-      return ("%s, write each value only once, or test with fewer operations on each key. Checked"
-              + " up to index %d (%s by process %d): %,d of %,d operations are explained, %,d"
-              + " configurations were tried.")
+      return ("%s, or test with fewer operations on each key. A search grows with repeated values,"
+              + " and with operations of unknown outcome (here %,d). Checked up to index %d (%s by"
+              + " process %d): %,d of %,d operations are explained, %,d configurations were tried.")
           .formatted(
               budget.stopReason(),
+              calls.where(calls::isCrashed).count(),
               operation.completion().orElseThrow().index(),
               operation.f(),
               operation.process(),
