@@ -80,6 +80,15 @@ public final class Columns {
     return builder.hasRealTime;
   }
 
+  /** Whether the times only count the events, as they do for a file without times. */
+  public boolean lacksTimes() {
+    long skipped = 0;
+    for (int event = 1; event < events() && skipped <= builder.nemesisOps.size(); event++) {
+      skipped += Math.max(0, time(event) - time(event - 1) - 1);
+    }
+    return skipped <= builder.nemesisOps.size();
+  }
+
   /** Number of events: invocations and completions of clients. */
   public int events() {
     return builder.eventCount;

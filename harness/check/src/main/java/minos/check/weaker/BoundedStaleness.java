@@ -78,10 +78,13 @@ public record BoundedStaleness(
           reasonPrefix,
           Verdicts.unknownIfModelFailed(model, baseChecker.check(history, budget)));
     }
-    boolean lacksTimes =
-        history.events() > 0 && history.time(0) == history.time(history.events() - 1);
-    if (lacksTimes) {
-      return Verdict.unknown(name, "Not checked: the history has no times.");
+    boolean allowsEveryAge =
+        history.events() > 0
+            && history.time(history.events() - 1) - history.time(0) < maxAge.get().toNanos();
+    if (allowsEveryAge && history.lacksTimes()) {
+      return Verdict.unknown(
+          name,
+          "Not checked: the history has no times. Record them, or give a number of versions.");
     }
     try {
       Columns backdated =

@@ -24,9 +24,11 @@ record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements
     }
     losses.add("omits index and time");
     String mismatch = LogErrorColumn.of(op);
-    op.extra().keySet().stream()
-        .filter(name -> mismatch.isEmpty() || !name.equals(Op.MISMATCH))
-        .forEach(name -> losses.add("omits field " + name));
+    for (String name : op.extra().keySet()) {
+      if (mismatch.isEmpty() || !name.equals(Op.MISMATCH)) {
+        losses.addField(op, name);
+      }
+    }
     return "INFO  jepsen.util - %s\t:%s\t:%s\t%s\n"
         .formatted(EdnText.process(op), op.type().label(), op.f(), EdnText.value(value) + mismatch);
   }

@@ -3,6 +3,7 @@ package minos.history.convert;
 import java.util.Set;
 import java.util.stream.Collectors;
 import minos.history.Columns;
+import minos.history.Mismatch;
 import minos.history.Op;
 
 /**
@@ -32,6 +33,9 @@ final class PorcupineKvWriter implements OpWriter {
       return "";
     }
     if (failedInvocations.contains(op.index()) || op.type() == Op.Type.FAIL) {
+      if (Mismatch.of(op) != Mismatch.NO) {
+        throw new NotRepresentableException(op, "porcupine's kv has no cas that has read its key");
+      }
       losses.add("omits failed operations");
       return "";
     }
@@ -50,7 +54,9 @@ final class PorcupineKvWriter implements OpWriter {
           op, "porcupine's kv needs strings as values, not " + op.value());
     }
     losses.add("omits index and time");
-    op.extra().keySet().forEach(name -> losses.add("omits field " + name));
+    for (String name : op.extra().keySet()) {
+      losses.addField(op, name);
+    }
     return "{:process %d, :type :%s, :f :%s, :key %s, :value %s}\n"
         .formatted(
             op.process(),

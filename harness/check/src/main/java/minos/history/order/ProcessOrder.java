@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import minos.history.Columns;
+import minos.history.ColumnsBuilder;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.history.RecordedProcess;
@@ -35,6 +37,17 @@ public final class ProcessOrder {
 
   public static boolean hasTies(Columns columns) {
     return columns.values().hasMapWithKey(Set.of(FIELD));
+  }
+
+  /** Lets tied operations overlap the previous ones, also in a file that is written from these. */
+  public static void dropTies(ColumnsBuilder builder) {
+    Columns columns = builder.columns();
+    for (int operation = 0; operation < columns.size(); operation++) {
+      Map<String, Object> fields = new TreeMap<>(columns.furtherFields(columns.invoked(operation)));
+      if (fields.remove(FIELD) != null) {
+        builder.setFurtherFields(columns.invoked(operation), fields);
+      }
+    }
   }
 
   public static boolean isTied(Op invocation) {

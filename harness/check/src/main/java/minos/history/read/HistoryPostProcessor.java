@@ -17,6 +17,7 @@ import minos.history.IndependentTuples;
 import minos.history.Values;
 import minos.history.format.FieldNames;
 import minos.history.format.ReadingOption;
+import minos.history.order.ProcessOrder;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.operation.RecordedArgument;
@@ -68,7 +69,12 @@ final class HistoryPostProcessor {
     HistoryAssembler assembler = EventOrder.apply(recorded, problems, names, notes);
     // The conversions below change the columns in place, through the builder.
     ColumnsBuilder builder = assembler.builder();
-    convertTimes(assembler, problems, names);
+    if (recorded.hasTimes()) {
+      convertTimes(assembler, problems, names);
+    }
+    if (names.reading(ReadingOption.TIES).isPresent()) {
+      ProcessOrder.dropTies(builder);
+    }
     if (names.reading(ReadingOption.LAST_LINE).isEmpty()
         && problems.unterminatedValue().isPresent()) {
       reportIfTruncated(problems.unterminatedValue().get(), builder.values(), problems);

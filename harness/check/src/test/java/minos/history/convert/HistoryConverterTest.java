@@ -155,6 +155,10 @@ class HistoryConverterTest {
         "JEPSEN_LOG|\"f\":\"w\",\"value\":{\"a\":1}|a Jepsen log cannot represent the value {a=1}",
         "JEPSEN_LOG|\"f\":\"w x\"|a Jepsen log cannot represent the operation w x",
         "JEPSEN_LOG|\"f\":\"cas\",\"key\":1,\"value\":2|a Jepsen log cannot represent keys",
+        "JEPSEN_LOG|\"f\":\"read\",\"final?\":true|the verdict may depend on the field final?;"
+            + " convert to jsonl, edn or csv",
+        "KV|\"f\":\"get\",\"key\":\"a\",\"link\":1|the verdict may depend on the field link;"
+            + " convert to jsonl, edn or csv",
         "CSV|\"f\":\"w\",\"Time\":1|CSV cannot have a column named 'Time'",
         "CSV|\"f\":\"w \"|CSV cannot represent the blanks around the operation w ",
       })
@@ -167,6 +171,14 @@ class HistoryConverterTest {
         assertThrows(NotRepresentableException.class, () -> write(columns, format));
 
     assertEquals("index 0: " + why.strip(), String.valueOf(refused.getMessage()).strip());
+  }
+
+  @Test
+  void is_not_written_as_kv_without_a_cas_that_has_read_its_key() throws Exception {
+    String cas = "{:process 0, :f :cas, :key \"x\", :value [\"a\" \"b\"], ";
+    Columns columns = read(cas + ":type :invoke}" + cas + ":type :fail, :mismatch true}").columns();
+
+    assertThrows(NotRepresentableException.class, () -> write(columns, HistoryFormat.KV));
   }
 
   private static Op named(Op op, String f) {

@@ -200,6 +200,21 @@ class ReadingsTest {
   }
 
   @Test
+  void has_no_age_without_times_in_any_unit() throws IOException {
+    String stale =
+        """
+        {"process":0,"type":"invoke","f":"write","value":1}
+        {"process":0,"type":"ok","f":"write","value":1}
+        {"process":"nemesis","type":"info","f":"cut"}
+        {"process":1,"type":"invoke","f":"read"}
+        {"process":1,"type":"ok","f":"read","value":null}
+        """;
+
+    check("--consistency bounded-staleness:2s", stale).assertIs(2, "has no times");
+    check("--consistency bounded-staleness:2s --fields unit=ms", stale).assertIs(2, "has no times");
+  }
+
+  @Test
   void may_mean_an_answer_a_failure_or_a_timeout_by_a_false_flag() throws IOException {
     String put = "put 1 'Ok':true";
     String miss = "get null 'Value':0,'Ok':false";
@@ -355,6 +370,26 @@ class ReadingsTest {
         HistoryCheck.of(Histories.read(file, register, "order=time", warning -> {}))
             .verdict()
             .validity());
+  }
+
+  @Test
+  void loses_the_order_at_tied_times_in_a_log_only_if_told_so() throws IOException {
+    String ties =
+        """
+        process,f,value,call,return
+        1,write,1,0,10
+        2,write,2,0,10
+        1,read,2,10,20
+        2,read,1,10,20
+        """;
+    String file = Files.writeString(folder.resolve("ties.csv"), ties).toString();
+    String log = folder.resolve("ties.log").toString();
+    TestCommandLine minos = TestCommandLine.withoutDocker();
+
+    assertEquals(1, minos.run("check", file).code());
+    assertEquals(254, minos.run("convert", file, log).code());
+    assertEquals(0, minos.run("convert", "--fields=ties=concurrent", file, log).code());
+    assertEquals(0, minos.run("check", log).code());
   }
 
   @Test

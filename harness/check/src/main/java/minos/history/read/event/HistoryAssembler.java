@@ -102,6 +102,11 @@ public final class HistoryAssembler {
     return timeUnit == null ? numbering.timeUnit() : timeUnit;
   }
 
+  /** Whether the file has times. A reader that parses them by itself notes their unit. */
+  public boolean hasTimes() {
+    return timeUnit != null || numbering.hasTimes();
+  }
+
   public void noteTimeUnit(TimeUnit unit) {
     timeUnit = unit;
   }
