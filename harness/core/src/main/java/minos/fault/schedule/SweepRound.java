@@ -1,5 +1,7 @@
 package minos.fault.schedule;
 
+import static minos.fault.BuiltInFaultType.KILL;
+import static minos.fault.BuiltInFaultType.POWER_LOSS;
 import static minos.fault.BuiltInFaultType.POWER_LOSS_AT_CALL;
 
 import java.util.Comparator;
@@ -40,17 +42,17 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
     if (hasReplicas && aimed.canPartition()) {
       // The other holders would repair the node before clients could see what it has lost. But a
       // torn record harms only the writes behind it, which need a restart first.
-      boolean restartsTwice = aim.answer() == Answer.TORN_WRITE;
-      return aimed.onBareMajorityWith(aim.node(), () -> strike(aim, restartsTwice));
+      boolean mayRestartTwice = aim.answer() == Answer.TORN_WRITE;
+      return aimed.onBareMajorityWith(aim.node(), () -> strike(aim, mayRestartTwice));
     }
-    steps.add(strike(aim, /* restartsTwice= */ true));
+    steps.add(strike(aim, /* mayRestartTwice= */ true));
     steps.await(Kind.WRITE, Purpose.RECOVERY);
     steps.sleepUpToMillis(READING_MILLIS_MAX);
     return steps.collected();
   }
 
   /** Returns the step that restarts the node. */
-  private RoundStep strike(Aim aim, boolean restartsTwice) {
+  private RoundStep strike(Aim aim, boolean mayRestartTwice) {
     CallPoint.Action action = aim.answer().action();
     CallPoint point =
         aim.answer()
@@ -61,8 +63,8 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
     // A restart by a kill would let the recovery sync what the server acknowledged after the error.
     boolean cutsPower =
         aim.answer() == Answer.NO_SPACE
-            && restartsTwice
-            && targets.isSelectedFor(aim.node(), BuiltInFaultType.POWER_LOSS);
+            && mayRestartTwice
+            && targets.isSelectedFor(aim.node(), POWER_LOSS);
     RoundStep restart =
         steps.injectAtSyscall(
             typeOf(aim.answer()),
@@ -73,7 +75,7 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
       steps.await(Kind.WRITE, purposeAfter(aim.answer()));
     }
     Optional<FaultType> crash = lastCrash(aim);
-    if (!restartsTwice || crash.isEmpty()) {
+    if (!mayRestartTwice || crash.isEmpty()) {
       return restart;
     }
     steps.add(restart);
@@ -92,26 +94,27 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
     return targets.roles().nodeCount() == 1 ? Purpose.TRIGGER : Purpose.WEAK_MOMENT;
   }
 
-  /** A power loss, if it is selected, and nothing else serves better. */
+  /**
+   * How to take the server down once more, for the answers whose harm shows only then. Restarts
+   * take most of a round's time, so the other answers leave that to the next round.
+   */
   private Optional<FaultType> lastCrash(Aim aim) {
-    FaultType preferred =
+    Stream<FaultType> crashes =
         switch (aim.answer()) {
-          // Quicker than a power loss; the next snapshot would remove the half record.
-          case TORN_WRITE, SHORT_WRITE -> BuiltInFaultType.KILL;
-          // The kill after the previous call has left the same files, and had its power loss.
-          case KILL_BEFORE -> BuiltInFaultType.STOP;
-          case FAILED_SYNC, NO_SPACE, FULL_DISK, IO_ERROR, POWER_LOSS, KILL_AFTER ->
-              BuiltInFaultType.POWER_LOSS;
+          // A kill is quicker, and the next snapshot would remove the half record.
+          case TORN_WRITE, SHORT_WRITE -> Stream.of(KILL, POWER_LOSS);
+          // The recovery may have trusted what the kill left unsynced.
+          case KILL_AFTER -> Stream.of(POWER_LOSS, KILL);
+          case FAILED_SYNC, NO_SPACE, FULL_DISK, IO_ERROR, POWER_LOSS, KILL_BEFORE ->
+              Stream.empty();
         };
-    return Stream.of(preferred, BuiltInFaultType.POWER_LOSS, BuiltInFaultType.KILL)
-        .filter(type -> targets.isSelectedFor(aim.node(), type))
-        .findFirst();
+    return crashes.filter(type -> targets.isSelectedFor(aim.node(), type)).findFirst();
   }
 
   /**
    * Among the due paths, those go first that need no restart. Then the answers take turns, so that
    * a short run gives each of them at the busiest call; after that, skipped syncs are the likeliest
-   * bugs.
+   * bugs, and the variants of other answers the least likely.
    */
   private Aim chooseAim() {
     List<Answer> answers = answers();
@@ -127,6 +130,7 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
         candidates.stream().allMatch(it -> turnsOf(it.seen().path().answer()) > 0);
     Comparator<SeenErrorPath> order =
         Comparator.comparingInt(SeenErrorPath::turn)
+            .thenComparing(it -> isVariant(it.path().answer()) && haveAllHadATurn)
             .thenComparing(SeenErrorPath::needsRestart)
             .thenComparing(it -> !(it.maySkipSync() && haveAllHadATurn))
             .thenComparingInt(it -> turnsOf(it.path().answer()))
@@ -135,6 +139,14 @@ record SweepRound(DenseTargets targets, RoundBuilder steps) {
         .min(Comparator.comparing(Candidate::seen, order))
         .map(it -> new Aim(it.node(), it.seen().path().answer(), it.seen().needsRestart()))
         .orElseGet(() -> new Aim(targets.leader(), answers.getLast(), /* needsRestart= */ false));
+  }
+
+  /**
+   * A kill before a call mostly leaves the same files as one after the previous call. The other two
+   * differ from plain errors only in what a waiting client is told.
+   */
+  private static boolean isVariant(Answer answer) {
+    return answer == Answer.KILL_BEFORE || answer.action().needsWaitingClient();
   }
 
   private int turnsOf(Answer answer) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,11 +30,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SweepRoundTest {
   private static final String FAULTS = "crash-at-call,power-loss-at-call,error-at-call,power-loss";
 
-  @Test
-  void restarts_a_single_server_twice() {
-    assertEquals(
-        Set.of("error-at-call leader, restart, power-loss leader, start"),
-        rounds(FAULTS, view(1, "n1", path(Answer.NO_SPACE, 0, 0))));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "SHORT_WRITE | error-at-call leader, restart, kill leader, start",
+        "KILL_AFTER | crash-at-call leader, restart, power-loss leader, start",
+        "NO_SPACE | error-at-call leader, restart",
+        "POWER_LOSS | power-loss-at-call leader, restart"
+      })
+  void restarts_a_single_server_twice_only_if_the_harm_needs_that(Answer answer, String steps) {
+    assertEquals(Set.of(steps), rounds(FAULTS + ",kill", view(1, "n1", path(answer, 0, 0))));
   }
 
   @ParameterizedTest
@@ -68,6 +75,20 @@ class SweepRoundTest {
     }
 
     assertEquals(List.of(Answer.values()), given);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FULL_DISK", "IO_ERROR", "KILL_BEFORE"})
+  void gives_a_variant_again_only_after_the_plain_answers(Answer variant) {
+    List<SeenErrorPath> paths =
+        List.of(
+            path(variant, 1, 0),
+            path(Answer.NO_SPACE, 5, 0),
+            new SeenErrorPath(new ErrorPath("other", variant), Occasion.REPEATEDLY, 0, 0),
+            new SeenErrorPath(
+                new ErrorPath("rare", Answer.NO_SPACE), Occasion.ONCE_PER_START, 0, 0));
+
+    assertEquals(Optional.of(Answer.NO_SPACE), Answer.of(firstFault(FAULTS, paths)));
   }
 
   @Test
