@@ -78,6 +78,7 @@ public record BoundedStaleness(
           reasonPrefix,
           Verdicts.unknownIfModelFailed(model, baseChecker.check(history, budget)));
     }
+    // Numbers of events would pass for nanoseconds, and make every read young enough.
     boolean allowsEveryAge =
         history.events() > 0
             && history.time(history.events() - 1) - history.time(0) < maxAge.get().toNanos();
